@@ -61,7 +61,7 @@ abstract class CallerClauses extends ManagerClauses {
         assertThat(System.nanoTime() - before)
                 .isBetween(
                         waitTime.toNanos(),
-                        waitTime.plus(both.fixture.patience()).toNanos());
+                        waitTime.plus(both.fixture.timeout()).toNanos());
         lease.close();
         both.nothingIsLeft();
     }
@@ -118,10 +118,10 @@ abstract class CallerClauses extends ManagerClauses {
         both.awaitWaiter();
 
         assertThat(token.orTimeout(1, TimeUnit.MILLISECONDS))
-                .failsWithin(both.fixture.patience())
+                .failsWithin(both.fixture.timeout())
                 .withThrowableThat()
                 .withCauseInstanceOf(TimeoutException.class);
-        assertThat(group.completeOnTimeout(null, 1, TimeUnit.MILLISECONDS)).succeedsWithin(both.fixture.patience());
+        assertThat(group.completeOnTimeout(null, 1, TimeUnit.MILLISECONDS)).succeedsWithin(both.fixture.timeout());
 
         both.eventually(() -> assertThat(one.inspect(name).waiters()).isEmpty());
         lease.close();
@@ -146,24 +146,19 @@ abstract class CallerClauses extends ManagerClauses {
     @Test
     @DisplayName("gets the lock in turn with all others, of its instance and of another, one at a time")
     void getsItsTurn() throws Exception {
-        List<Long> tokens = new ArrayList<>(); // guarded by the lock itself
+        Turns turns = new Turns(both);
         List<CompletableFuture<Boolean>> callers = new ArrayList<>();
         for (int i = 0; i < 12; i++) {
             LockEngine engine = i % 2 == 0 ? one : two;
             callers.add(both.elsewhere(() -> {
                 for (int turn = 0; turn < 5; turn++) {
-                    engine.withLock(
-                            both.request().waitTime(both.fixture.patience().multipliedBy(10)),
-                            () -> tokens.add(engine.current().orElseThrow().fencingToken()));
+                    turns.take(engine);
                 }
                 return true;
             }));
         }
 
-        for (CompletableFuture<Boolean> caller : callers) {
-            assertThat(both.answer(caller)).isTrue();
-        }
-
-        assertThat(tokens).hasSize(60).isSorted().doesNotHaveDuplicates();
+        turns.verifyAfter(callers);
+        assertThat(turns.count()).isEqualTo(60);
     }
 }

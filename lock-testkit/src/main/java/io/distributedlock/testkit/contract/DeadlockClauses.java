@@ -43,7 +43,7 @@ abstract class DeadlockClauses extends ManagerClauses {
         LockRequest next = both.request(inner).waitTime(longerThanTheTest);
         return both.elsewhere(() -> {
             try (Lease first = engine.acquire(both.request(outer))) {
-                bothHoldOne.await(both.fixture.patience().toNanos(), TimeUnit.NANOSECONDS);
+                bothHoldOne.await(both.fixture.timeout().toNanos(), TimeUnit.NANOSECONDS);
                 try (Lease second = engine.acquire(next)) {
                     return first.isHeld() && second.isHeld();
                 }

@@ -3,17 +3,17 @@ package io.distributedlock.testkit.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.distributedlock.Lease;
-import io.distributedlock.LockRequest;
 import io.distributedlock.ReleaseOutcome;
 import io.distributedlock.engine.LockEngine;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 abstract class HandOffClauses extends ManagerClauses {
@@ -49,43 +49,40 @@ abstract class HandOffClauses extends ManagerClauses {
     @DisplayName("gives the lock to another instance in its turn, however many of this one want it")
     void letsOthersHaveTheirTurn() throws Exception {
         AtomicBoolean enough = new AtomicBoolean();
-        List<Long> tokens = new ArrayList<>(); // guarded by the lock itself
-        LockRequest patient = both.request().waitTime(both.fixture.patience().multipliedBy(4));
+        Turns turns = new Turns(both);
         List<CompletableFuture<Boolean>> crowd = IntStream.range(0, 8)
                 .mapToObj(i -> both.elsewhere(() -> {
                     while (!enough.get()) {
-                        one.withLock(
-                                patient,
-                                () -> tokens.add(one.current().orElseThrow().fencingToken()));
+                        turns.take(one);
                     }
                     return true;
                 }))
                 .toList();
-        try {
-            for (int turn = 0; turn < 20; turn++) {
-                both.answer(both.elsewhere(() -> {
-                    two.withLock(
-                            patient,
-                            () -> tokens.add(two.current().orElseThrow().fencingToken()));
-                    return true;
-                }));
+        CompletableFuture<Boolean> other = both.elsewhere(() -> {
+            try {
+                for (int turn = 0; turn < 20; turn++) {
+                    turns.take(two);
+                }
+                return true;
+            } finally {
+                enough.set(true);
             }
-        } finally {
-            enough.set(true);
-        }
-        for (CompletableFuture<Boolean> one : crowd) {
-            assertThat(both.answer(one)).isTrue();
-        }
+        });
 
-        assertThat(tokens).hasSizeGreaterThan(20).isSorted().doesNotHaveDuplicates();
+        turns.verifyAfter(Stream.concat(Stream.of(other), crowd.stream()).toList());
+        assertThat(turns.count()).isGreaterThan(20);
     }
 
+    @Tag("timing")
     @Test
     @DisplayName("is never one of a grant that the store gave up: who waits gets another, when it is free again")
     void isNotOfALostGrant() throws Exception {
         Duration patient = both.fixture.patience().multipliedBy(4);
         try (LockEngine handingOn = both.handingOn()) {
-            Lease first = handingOn.acquireAsync(both.shortLease()).join();
+            Lease first = handingOn
+                    .acquireAsync(
+                            both.request().leaseTime(both.fixture.shortLease().multipliedBy(4)))
+                    .join();
             CompletableFuture<Lease> elsewhere = two.acquireAsync(both.request().waitTime(patient));
             both.awaitWaiter();
             CompletableFuture<Lease> here =

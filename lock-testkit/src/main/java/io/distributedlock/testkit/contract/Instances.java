@@ -66,7 +66,7 @@ final class Instances implements AutoCloseable {
         return LockEngine.builder(backend)
                 .application("contract")
                 .instance(instance)
-                .waitTime(fixture.patience())
+                .waitTime(fixture.timeout())
                 .leaseTime(fixture.patience().multipliedBy(6))
                 .shutdownTimeout(Duration.ZERO);
     }
@@ -116,11 +116,11 @@ final class Instances implements AutoCloseable {
 
     /** Lets real time pass: leases end by the clock of the store, which no test can move. */
     void lets(Duration pass) {
-        await().pollDelay(pass).atMost(pass.plus(fixture.patience())).until(() -> true);
+        await().pollDelay(pass).atMost(pass.plus(fixture.timeout())).until(() -> true);
     }
 
     void eventually(ThrowingRunnable assertion) {
-        await().atMost(fixture.patience().plus(fixture.shortLease()))
+        await().atMost(fixture.timeout().plus(fixture.shortLease()))
                 .pollInterval(Duration.ofMillis(10))
                 .untilAsserted(assertion);
     }

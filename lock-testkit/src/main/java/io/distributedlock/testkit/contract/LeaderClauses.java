@@ -55,6 +55,8 @@ abstract class LeaderClauses extends ManagerClauses {
     @Test
     @DisplayName("is one of them, until it steps down for the next")
     void stepsDown() {
+        first.close();
+        first = candidate(one); // a short lease could expire before it steps down
         first.start();
         both.eventually(() -> assertThat(first.isLeader(name)).isTrue());
         second.start();

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 abstract class LeaseClauses extends ManagerClauses {
@@ -54,6 +55,7 @@ abstract class LeaseClauses extends ManagerClauses {
         assertThat(two.tryAcquire(both.atOnce())).isPresent();
     }
 
+    @Tag("timing")
     @Test
     @DisplayName("is renewed for as long as it is open")
     void isRenewed() {
@@ -61,14 +63,16 @@ abstract class LeaseClauses extends ManagerClauses {
         Lease lease = one.acquire(both.request().leaseTime(leaseTime));
         long end = System.nanoTime() + leaseTime.multipliedBy(2).toNanos();
 
-        await().atMost(leaseTime.multipliedBy(2).plus(both.fixture.patience()))
+        await().atMost(leaseTime.multipliedBy(2).plus(both.fixture.timeout()))
                 .pollInterval(leaseTime.dividedBy(8))
                 .until(() -> {
-                    assertThat(two.tryAcquire(both.atOnce())).isEmpty();
+                    boolean taken = two.tryAcquire(both.atOnce()).isPresent();
+                    lease.ensureHeld();
+                    assertThat(taken).as("taken by another instance").isFalse();
                     return System.nanoTime() - end > 0;
                 });
 
-        assertThat(lease.isHeld()).isTrue();
+        lease.ensureHeld();
         assertThat(lease.release()).isEqualTo(ReleaseOutcome.RELEASED);
     }
 

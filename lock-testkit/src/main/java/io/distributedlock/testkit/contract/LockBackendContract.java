@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Nested;
  * }</pre>
  *
  * <p>What a store cannot do, as its fixture says, is shown as skipped. After each test whatever it sent
- * is released, and nothing may be left in the store.
+ * is released, and nothing may be left in the store. Clauses with the tag {@code timing} wait for real leases to pass, and need a
+ * machine that does not stall meanwhile.
  */
 @SuppressWarnings("ClassCanBeStatic") // nested tests share the scene of their outer instance
 public abstract class LockBackendContract {

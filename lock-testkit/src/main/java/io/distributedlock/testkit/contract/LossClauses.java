@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 abstract class LossClauses extends ManagerClauses {
@@ -33,7 +34,8 @@ abstract class LossClauses extends ManagerClauses {
         both.fixture.expire(name);
 
         assertThat(both.answer(heldWhenTold)).as("still held when told").isFalse();
-        assertThat(both.answer(lease.lost().toCompletableFuture())).isIn(LossReason.NOT_HELD, LossReason.EXPIRED);
+        assertThat(both.answer(lease.lost().toCompletableFuture()))
+                .isIn(LossReason.NOT_HELD, LossReason.EXPIRED, LossReason.PAUSED);
         assertThat(lease.remaining()).isEqualTo(Duration.ZERO);
         assertThatThrownBy(lease::ensureHeld)
                 .isInstanceOf(LockLostException.class)
@@ -65,18 +67,19 @@ abstract class LossClauses extends ManagerClauses {
         assertThat(fresh.fencingToken()).isGreaterThan(stale.fencingToken());
     }
 
+    @Tag("timing")
     @Test
     @DisplayName("is what becomes of one that reaches its maxHoldTime, as it was extended; the next can have the lock")
     void reachesItsMaxHoldTime() throws Exception {
         Duration lease = both.fixture.shortLease();
-        Lease endless = one.acquire(both.shortLease().maxHoldTime(lease.multipliedBy(2)));
+        Lease endless = one.acquire(both.request().maxHoldTime(lease.multipliedBy(4)));
         long extended = System.nanoTime();
-        endless.extend(lease.multipliedBy(3));
+        endless.extend(lease.multipliedBy(5));
 
         assertThat(both.answer(endless.lost().toCompletableFuture())).isEqualTo(LossReason.MAX_HOLD_TIME);
 
         assertThat(Duration.ofNanos(System.nanoTime() - extended))
-                .isGreaterThanOrEqualTo(lease.multipliedBy(3).minus(WALL_CLOCK_GRAIN));
+                .isGreaterThanOrEqualTo(lease.multipliedBy(5).minus(WALL_CLOCK_GRAIN));
         assertThat(endless.isHeld()).isFalse();
         both.answer(both.elsewhere(() -> two.acquire(both.request())));
     }

@@ -101,13 +101,13 @@ abstract class PermitClauses extends Clauses {
 
         CompletableFuture<Optional<LockGrant>> waiting = scene.queue(two, scene.patient(scene.shared(2)));
 
-        assertThat(scene.answer(waiting, lease.plus(scene.fixture.patience()))).isPresent();
+        assertThat(scene.answer(waiting, lease.plus(scene.fixture.timeout()))).isPresent();
     }
 
     @Test
     @DisplayName("never has too many holders, under real contention of two clients")
     void limitsHoldersUnderContention() {
-        new MixedContention(scene).run(3);
+        new Contention(scene).ofReadersAndWriters(3);
     }
 
     private LockClaim hold(LockBackend backend, int permits) {

@@ -16,6 +16,7 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @SuppressWarnings("LockNotBeforeTry") // what a test leaves locked is given back with its instance
@@ -108,6 +109,7 @@ abstract class ReadWriteClauses extends ManagerClauses {
         assertThat(canWrite(elsewhere)).isFalse();
     }
 
+    @Tag("timing")
     @Test
     @DisplayName("is renewed for each of its readers")
     void renewsEachReader() throws Exception {
@@ -119,8 +121,9 @@ abstract class ReadWriteClauses extends ManagerClauses {
 
         both.lets(longer);
 
-        assertThat(readers).allMatch(Lease::isHeld);
-        assertThat(two.tryAcquire(both.atOnce())).isEmpty();
+        boolean taken = two.tryAcquire(both.atOnce()).isPresent();
+        readers.forEach(Lease::ensureHeld);
+        assertThat(taken).as("taken by a writer").isFalse();
     }
 
     @Test

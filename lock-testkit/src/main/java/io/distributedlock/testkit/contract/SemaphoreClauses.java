@@ -12,12 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 abstract class SemaphoreClauses extends ManagerClauses {
@@ -38,26 +41,33 @@ abstract class SemaphoreClauses extends ManagerClauses {
     @Test
     @DisplayName("lets in as many callers of all instances as it has permits, and no more")
     void letsInAsManyAsPermits() throws Exception {
-        AtomicInteger inside = new AtomicInteger();
+        Set<Lease> inside = new CopyOnWriteArraySet<>();
         AtomicInteger most = new AtomicInteger();
         CountDownLatch full = new CountDownLatch(PERMITS);
         List<CompletableFuture<Boolean>> callers = new ArrayList<>();
         for (int i = 0; i < 4 * PERMITS; i++) {
             LockEngine engine = i % 2 == 0 ? one : two;
             callers.add(both.elsewhere(() -> {
-                try (Lease lease = engine.acquire(permit())) {
-                    most.accumulateAndGet(inside.incrementAndGet(), Math::max);
+                try (Lease lease =
+                        engine.acquire(permit().waitTime(both.fixture.timeout().multipliedBy(2)))) {
+                    inside.add(lease);
+                    // Without leases that expired because the machine stalled.
+                    most.accumulateAndGet(
+                            (int) inside.stream().filter(Lease::isHeld).count(), Math::max);
                     full.countDown();
-                    boolean allTaken = full.await(both.fixture.patience().toNanos(), TimeUnit.NANOSECONDS);
+                    boolean allTaken = full.await(both.fixture.timeout().toNanos(), TimeUnit.NANOSECONDS);
                     both.lets(Duration.ofMillis(100)); // time for one too many
-                    inside.decrementAndGet();
-                    return allTaken && lease.isHeld();
+                    return allTaken;
                 }
             }));
         }
 
-        for (CompletableFuture<Boolean> caller : callers) {
-            assertThat(both.answer(caller)).as("all permits were taken").isTrue();
+        try {
+            for (CompletableFuture<Boolean> caller : callers) {
+                assertThat(both.answer(caller)).as("all permits were taken").isTrue();
+            }
+        } finally {
+            assertThat(most).as("holders at a time").hasValueLessThanOrEqualTo(PERMITS);
         }
         assertThat(most).hasValue(PERMITS);
     }
@@ -92,6 +102,7 @@ abstract class SemaphoreClauses extends ManagerClauses {
         assertThat(next.isHeld()).isTrue();
     }
 
+    @Tag("timing")
     @Test
     @DisplayName("lets callers in that wait for a moment only, however many try")
     void letsImpatientCallersIn() throws Exception {

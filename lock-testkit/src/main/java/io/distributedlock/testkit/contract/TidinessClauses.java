@@ -49,7 +49,7 @@ abstract class TidinessClauses extends Clauses {
             LockClaim waiter = scene.claim().withWaitTime(waitTime.plusMillis(10L * i));
             waiters[i] = (i % 2 == 0 ? one : two).acquire(waiter);
         }
-        scene.answer(CompletableFuture.allOf(waiters), waitTime.plusSeconds(1).plus(scene.fixture.patience()));
+        scene.answer(CompletableFuture.allOf(waiters), waitTime.plusSeconds(1).plus(scene.fixture.timeout()));
 
         assertThat(scene.waiters(name)).isZero();
         scene.release(one, grant.claim());

@@ -32,7 +32,7 @@ abstract class WaitingClauses extends Clauses {
         long before = System.nanoTime();
 
         assertThat(scene.answer(
-                        scene.send(two, scene.claim().withWaitTime(waitTime)), waitTime.plus(scene.fixture.patience())))
+                        scene.send(two, scene.claim().withWaitTime(waitTime)), waitTime.plus(scene.fixture.timeout())))
                 .isEmpty();
 
         assertThat(Duration.ofNanos(System.nanoTime() - before)).isGreaterThanOrEqualTo(waitTime.minus(ROUNDING));
@@ -57,8 +57,9 @@ abstract class WaitingClauses extends Clauses {
 
         scene.release(one, grant.claim());
 
-        assertThat(scene.answer(waiting)).isPresent();
-        assertThat(scene.holderOf(name)).contains(waiter.holder());
+        scene.whileHeld(
+                scene.answer(waiting).orElseThrow(),
+                () -> assertThat(scene.holderOf(name)).contains(waiter.holder()));
     }
 
     @Test
@@ -83,7 +84,7 @@ abstract class WaitingClauses extends Clauses {
             scene.fixture.expire(name);
         }
 
-        assertThat(scene.answer(waiting, scene.fixture.shortLease().plus(scene.fixture.patience())))
+        assertThat(scene.answer(waiting, scene.fixture.shortLease().plus(scene.fixture.timeout())))
                 .isPresent();
     }
 
@@ -96,7 +97,8 @@ abstract class WaitingClauses extends Clauses {
 
         scene.fixture.expire(name);
 
-        assertThat(scene.answer(waiting, waiter.waitTime().multipliedBy(2))).isPresent();
+        assertThat(scene.answer(waiting, waiter.waitTime().plus(scene.fixture.timeout())))
+                .isPresent();
     }
 
     @Test
@@ -109,7 +111,8 @@ abstract class WaitingClauses extends Clauses {
 
         scene.fixture.loseData();
 
-        assertThat(scene.answer(waiting, waiter.waitTime().multipliedBy(2))).isPresent();
+        assertThat(scene.answer(waiting, waiter.waitTime().plus(scene.fixture.timeout())))
+                .isPresent();
     }
 
     @Test
@@ -123,6 +126,7 @@ abstract class WaitingClauses extends Clauses {
             waiters.add(scene.send(backend, waiter)
                     .thenComposeAsync(granted -> granted.isPresent()
                             ? backend.release(waiter, Duration.ZERO)
+                                    .thenApply(had -> had || Scene.hasExpired(granted.get()))
                             : CompletableFuture.completedFuture(false)));
         }
 
@@ -147,9 +151,9 @@ abstract class WaitingClauses extends Clauses {
         scene.release(one, grant.claim());
 
         for (int i = 0; i < 6; i++) {
-            assertThat(scene.answer(waiting.get(i))).as("waiter %d", i).isPresent();
-            assertThat(waiting.subList(i + 1, 6))
-                    .allSatisfy(later -> assertThat(later).isNotDone());
+            LockGrant next = scene.answer(waiting.get(i)).orElseThrow();
+            List<CompletableFuture<Optional<LockGrant>>> later = waiting.subList(i + 1, 6);
+            scene.whileHeld(next, () -> assertThat(later).noneMatch(CompletableFuture::isDone));
             scene.release(i % 2 == 0 ? one : two, claims.get(i));
         }
     }

@@ -56,9 +56,12 @@ abstract class WithdrawalClauses extends Clauses {
 
         assertThat(scene.answer(freed)).isTrue();
         boolean hadIt = scene.answer(withdrawn);
-        if (scene.answer(waiting).isPresent()) {
-            assertThat(hadIt).as("granted before the withdrawal").isTrue();
-        }
+        scene.answer(waiting)
+                .ifPresent(granted -> scene.whileHeld(
+                        granted,
+                        () -> assertThat(hadIt)
+                                .as("granted before the withdrawal")
+                                .isTrue()));
         scene.grant(one, scene.claim());
     }
 

@@ -37,6 +37,11 @@ final class BrokenFixture extends InMemoryFixture {
     }
 
     @Override
+    public Duration timeout() {
+        return patience();
+    }
+
+    @Override
     public int manyNames() {
         return 200;
     }
