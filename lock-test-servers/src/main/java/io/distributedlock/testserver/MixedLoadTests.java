@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,6 +86,28 @@ public interface MixedLoadTests {
         }
     }
 
+    @Test
+    default void bothVersionsReadAndFenceTheSameNotes() throws IOException {
+        try (ChildJvm current = ChildJvm.start(process(), store());
+                ChildJvm released = ChildJvm.startReleased(process(), store())) {
+            String lock = "notes-" + UUID.randomUUID();
+            for (ChildJvm process : List.of(current, released)) {
+                process.say("notes");
+                process.say(lock);
+            }
+            assertNote(released, "10 page 1, 50%+", "replaced nothing");
+            assertNote(current, "20 page 2", "replaced 10 page 1, 50%+");
+            assertNote(released, "10 stale", "kept 20 page 2");
+            assertNote(released, "30 page 3", "replaced 20 page 2");
+            assertNote(current, "20 stale", "kept 30 page 3");
+        }
+    }
+
+    private static void assertNote(ChildJvm process, String tokenAndText, String outcome) {
+        process.say(tokenAndText);
+        assertNext(process, "NOTE " + outcome);
+    }
+
     private static void follow(ChildJvm earlier, ChildJvm later) {
         earlier.say("hold");
         assertNext(earlier, "JOINED", "HOLDS");
@@ -99,7 +122,7 @@ public interface MixedLoadTests {
     /** Reads what the process says next, or why it ended. */
     private static void assertNext(ChildJvm process, String... beginnings) {
         for (String beginning : beginnings) {
-            assertThat(process.awaitLine(line -> line.matches("(JOINED|HOLDS|RELEASED|Exception ).*"), PATIENCE))
+            assertThat(process.awaitLine(line -> line.matches("(JOINED|HOLDS|RELEASED|NOTE|Exception ).*"), PATIENCE))
                     .startsWith(beginning);
         }
     }

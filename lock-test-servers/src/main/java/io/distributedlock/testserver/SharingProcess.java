@@ -8,18 +8,16 @@ import io.distributedlock.testkit.MixedLoad;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
  * What a process of {@link MixedLoadTests} does with the store: {@code load} takes part in the mixed load; {@code hold} takes a
- * lock of each kind, until the test writes another line. Calls only what every version of the library has.
+ * lock of each kind, until the test writes another line; {@code notes} reads and leaves notes. Calls only what the released version has.
  */
 @SuppressWarnings("SystemOut") // the test reads the output
 public final class SharingProcess {
@@ -41,8 +39,12 @@ public final class SharingProcess {
 
         /** Each kind of holder has a lock of its own. */
         LockClaim claim(Kind holder, Duration waitTime) {
+            return claim("held-" + holder, waitTime);
+        }
+
+        LockClaim claim(String lock, Duration waitTime) {
             return new LockClaim(
-                    "held-" + holder,
+                    lock,
                     UUID.randomUUID().toString(),
                     mode,
                     permits,
@@ -64,48 +66,42 @@ public final class SharingProcess {
     /**
      * Is the {@code main} of the process.
      *
-     * @param store closed afterwards
+     * @param backend closed afterwards
      * @throws Exception that ended it; it fails the test when it is printed
      */
-    public static void run(LockBackend store) throws Exception {
-        LockBackend backend = sharingIfItCan(store);
+    public static void run(LockBackend backend) throws Exception {
         BufferedReader test = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        if ("load".equals(test.readLine())) {
+        String task = test.readLine();
+        if ("load".equals(task)) {
             MixedLoad.runProcess(backend, test.readLine(), test.readLine());
             return;
         }
         try (backend) {
-            new SharingProcess(backend).hold(test);
+            if ("notes".equals(task)) {
+                new SharingProcess(backend).exchangeNotes(test);
+            } else {
+                new SharingProcess(backend).hold(test);
+            }
         }
     }
 
-    /** Versions without shared locks refuse such claims. They want the lock alone then. */
-    private static LockBackend sharingIfItCan(LockBackend store) {
-        return (LockBackend) Proxy.newProxyInstance(
-                LockBackend.class.getClassLoader(), new Class<?>[] {LockBackend.class}, (proxy, method, arguments) -> {
-                    if (!method.getName().equals("acquire")) {
-                        return method.invoke(store, arguments);
-                    }
-                    LockClaim claim = (LockClaim) arguments[0];
-                    return store.acquire(claim)
-                            .exceptionallyCompose(failure -> failure instanceof UnsupportedOperationException
-                                    ? store.acquire(alone(claim))
-                                    : CompletableFuture.failedFuture(failure));
-                });
-    }
-
-    private static LockClaim alone(LockClaim claim) {
-        return new LockClaim(
-                claim.name(),
-                claim.holder(),
-                LockMode.EXCLUSIVE,
-                0,
-                claim.leaseTime(),
-                claim.lockDelay(),
-                claim.minHold(),
-                claim.waitTime(),
-                claim.tokens(),
-                claim.info());
+    /** For each line with a token and a text: reads the note with that token, and tries to replace it. */
+    private void exchangeNotes(BufferedReader test) throws Exception {
+        String lock = test.readLine();
+        // The released version cannot leave a note in a ZooKeeper namespace that never had a lock.
+        LockClaim first = Kind.EXCLUSIVE.claim(lock, LONG);
+        isGranted(first);
+        release(first);
+        for (String line = test.readLine(); line != null; line = test.readLine()) {
+            String[] request = line.split(" ", 2);
+            long token = Long.parseLong(request[0]);
+            String read = backend.note(lock, token)
+                    .get(LONG.toSeconds(), TimeUnit.SECONDS)
+                    .map(note -> note.fencingToken() + " " + note.text())
+                    .orElse("nothing");
+            boolean accepted = backend.leaveNote(lock, token, request[1]).get(LONG.toSeconds(), TimeUnit.SECONDS);
+            System.out.println("NOTE " + (accepted ? "replaced " : "kept ") + read);
+        }
     }
 
     private void hold(BufferedReader test) throws Exception {

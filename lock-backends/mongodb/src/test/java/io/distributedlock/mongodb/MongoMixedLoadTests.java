@@ -3,14 +3,9 @@ package io.distributedlock.mongodb;
 import io.distributedlock.testserver.MixedLoadTests;
 import io.distributedlock.testserver.MongoDbServerExtension;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("stores")
-@DisabledIfSystemProperty(
-        named = "lock.released",
-        matches = ".+",
-        disabledReason = "the released version has no locks in MongoDB")
 class MongoMixedLoadTests implements MixedLoadTests {
 
     @RegisterExtension

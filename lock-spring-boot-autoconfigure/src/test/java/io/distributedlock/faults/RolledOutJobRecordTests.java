@@ -1,0 +1,81 @@
+package io.distributedlock.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.distributedlock.testserver.ChildJvm;
+import io.distributedlock.testserver.RedisServerExtension;
+import io.distributedlock.testserver.Signal;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The released version and this build read each other's job records: neither repeats a completed run, and each takes one over. */
+@Tag("released")
+@Timeout(300)
+class RolledOutJobRecordTests {
+
+    @RegisterExtension
+    static final RedisServerExtension redis = RedisServerExtension.any();
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(120);
+
+    private final String namespace = UUID.randomUUID().toString();
+
+    private String[] arguments(boolean late) {
+        return new String[] {
+            "--lock.redis.url=" + redis.uri(),
+            "--lock.namespace=" + namespace,
+            "--lock.lease-time=8s",
+            "--late=" + late,
+            "--spring.main.banner-mode=off",
+            "--logging.level.root=warn"
+        };
+    }
+
+    @Test
+    void thisBuildTakesOverFromTheReleasedVersion() throws IOException {
+        try (ChildJvm released = ChildJvm.startReleased(RecordedJobProcess.class, arguments(false));
+                ChildJvm current = ChildJvm.start(RecordedJobProcess.class, arguments(true))) {
+            assertTakeOver(released, current);
+        }
+    }
+
+    @Test
+    void theReleasedVersionTakesOverFromThisBuild() throws IOException {
+        try (ChildJvm released = ChildJvm.startReleased(RecordedJobProcess.class, arguments(true));
+                ChildJvm current = ChildJvm.start(RecordedJobProcess.class, arguments(false))) {
+            assertTakeOver(current, released);
+        }
+    }
+
+    private static void assertTakeOver(ChildJvm dying, ChildJvm surviving) {
+        try {
+            dying.awaitLine("READY"::equals, TIMEOUT);
+            surviving.awaitLine("READY"::equals, TIMEOUT);
+            int before = completed(dying, surviving).size();
+            await().atMost(TIMEOUT).until(() -> completed(dying, surviving).size() >= before + 3);
+
+            dying.say("hang");
+            String hangs = dying.awaitLine(line -> line.startsWith("HANGS "), TIMEOUT);
+            dying.send(Signal.KILL);
+
+            surviving.awaitLine(hangs.replace("HANGS", "DONE")::equals, TIMEOUT);
+        } finally {
+            assertThat(completed(dying, surviving)).doesNotHaveDuplicates();
+        }
+    }
+
+    private static List<String> completed(ChildJvm... instances) {
+        return Stream.of(instances)
+                .flatMap(instance -> instance.lines().stream())
+                .filter(line -> line.startsWith("DONE "))
+                .toList();
+    }
+}
