@@ -24,7 +24,7 @@ final class Jars {
                     "Name the folder with the released version's jars: -Dlock.released=\"$(.ci/released-jars)\"");
         }
         try (Stream<Path> files = Files.list(Path.of(folder))) {
-            return files.filter(jar -> !jar.getFileName().toString().startsWith("lock-test-servers"))
+            return files.filter(jar -> !jar.getFileName().toString().startsWith("lock-test-"))
                     .toList();
         }
     }

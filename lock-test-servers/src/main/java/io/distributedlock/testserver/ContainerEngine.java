@@ -32,7 +32,7 @@ final class ContainerEngine {
     }
 
     static Optional<Server> start(String image, int port, Map<String, String> environment, List<String> reasons) {
-        if (!replies()) {
+        if (Programs.areHidden() || !replies()) {
             reasons.add("no container engine replies");
             return Optional.empty();
         }

@@ -1,5 +1,6 @@
 package io.distributedlock.testserver;
 
+import io.distributedlock.testreport.ServerStartException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +53,7 @@ final class DatabaseProcess extends ServerProcess {
                         .join()
                         .exitValue()
                 != 0) {
-            throw new IllegalStateException(command[0] + " failed: " + Files.readString(log()));
+            throw new ServerStartException(command[0] + " failed: " + Files.readString(log()), null);
         }
     }
 

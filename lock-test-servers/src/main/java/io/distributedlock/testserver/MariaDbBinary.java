@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The programs of MariaDB.
@@ -69,7 +68,7 @@ record MariaDbBinary(Path install, Path server) implements DatabaseBinary {
     }
 
     private static Optional<Path> find(String program) {
-        return Stream.concat(Programs.directories(), PACKAGES.stream())
+        return Programs.directories(PACKAGES.stream())
                 .map(directory -> directory.resolve(program))
                 .filter(Files::isExecutable)
                 .findFirst();

@@ -10,7 +10,7 @@ final class NamedServer {
 
     static Optional<String> in(String variable, List<String> reasons) {
         String named = System.getenv(variable);
-        if (named == null || named.isBlank()) {
+        if (named == null || named.isBlank() || Programs.areHidden()) {
             reasons.add(variable + " is not set");
             return Optional.empty();
         }

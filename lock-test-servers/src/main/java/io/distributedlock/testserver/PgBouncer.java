@@ -29,7 +29,7 @@ public final class PgBouncer implements AutoCloseable {
      * @throws IOException if it does not start
      */
     public static PgBouncer before(String postgres) throws IOException {
-        Path program = Stream.concat(Programs.directories(), Stream.of(PACKAGES))
+        Path program = Programs.directories(Stream.of(PACKAGES))
                 .map(directory -> directory.resolve("pgbouncer"))
                 .filter(Files::isExecutable)
                 .findFirst()

@@ -25,7 +25,7 @@ record PostgresBinary(Path directory) implements DatabaseBinary {
     private static final Pattern VERSION = Pattern.compile("\\(PostgreSQL\\) (\\S+)");
 
     static Optional<PostgresBinary> onPath(List<String> reasons) {
-        Optional<PostgresBinary> found = Stream.concat(Programs.directories(), ofPackages())
+        Optional<PostgresBinary> found = Programs.directories(ofPackages())
                 .map(PostgresBinary::new)
                 .filter(binary -> Files.isExecutable(binary.initdb()) && Files.isExecutable(binary.server()))
                 .findFirst();

@@ -14,8 +14,22 @@ final class Programs {
 
     private Programs() {}
 
+    /** Whether {@code LOCK_TEST_HIDE_SERVERS=true} asks for a machine with nothing but a JDK: no programs, containers or named servers. */
+    static boolean areHidden() {
+        return Boolean.parseBoolean(System.getenv("LOCK_TEST_HIDE_SERVERS"));
+    }
+
+    /** Returns the directories of the PATH, followed by others in which packages install programs. */
+    static Stream<Path> directories(Stream<Path> packages) {
+        return areHidden() ? Stream.empty() : Stream.concat(path(), packages);
+    }
+
     /** Returns the directories of the PATH. */
     static Stream<Path> directories() {
+        return directories(Stream.empty());
+    }
+
+    private static Stream<Path> path() {
         String path = Objects.requireNonNullElse(System.getenv("PATH"), "");
         return Stream.of(path.split(File.pathSeparator))
                 .filter(directory -> !directory.isBlank())

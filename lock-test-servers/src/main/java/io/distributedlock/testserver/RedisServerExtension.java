@@ -162,7 +162,7 @@ public final class RedisServerExtension extends ServerExtension {
 
     @Override
     public void close() throws Exception {
-        // A failed test runs again on build servers: it must not take the address of a server that has ended.
+        // A retried test must not take the address of a server that has ended.
         uri = null;
         if (process != null) {
             process.close();

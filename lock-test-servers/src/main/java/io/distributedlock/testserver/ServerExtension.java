@@ -1,5 +1,6 @@
 package io.distributedlock.testserver;
 
+import io.distributedlock.testreport.Journal;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -32,6 +33,7 @@ public abstract class ServerExtension implements BeforeAllCallback, AfterAllCall
         // Nested classes inherit the extension, and JUnit calls it for each of them.
         if (depth++ == 0) {
             open();
+            Journal.append(Journal.Event.SERVER, flavour(), "");
             System.out.println(context.getDisplayName() + " runs on " + flavour());
         }
     }

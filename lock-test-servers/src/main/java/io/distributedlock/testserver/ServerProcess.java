@@ -2,6 +2,7 @@ package io.distributedlock.testserver;
 
 import static org.awaitility.Awaitility.await;
 
+import io.distributedlock.testreport.ServerStartException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +71,7 @@ abstract class ServerProcess {
                 .atMost(START_TIMEOUT)
                 .until(() -> {
                     if (!running().isAlive()) {
-                        throw new IllegalStateException(name + " ended at once: " + Files.readString(log()));
+                        throw new ServerStartException(name + " ended at once: " + Files.readString(log()), null);
                     }
                     return isReady();
                 });

@@ -1,5 +1,6 @@
 package io.distributedlock.testserver;
 
+import io.distributedlock.testreport.Journal;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Assumptions;
@@ -12,6 +13,7 @@ final class Unavailable {
     static RuntimeException because(String server, List<String> reasons) {
         String without = Objects.requireNonNullElse(System.getenv("LOCK_TEST_WITHOUT"), "");
         boolean named = List.of(without.split(",")).contains(server);
+        Journal.append(Journal.Event.MISSING, server, String.join("; ", reasons));
         return because(server, reasons, Boolean.parseBoolean(System.getenv("CI")) && !named);
     }
 
@@ -20,7 +22,8 @@ final class Unavailable {
         String message = "No " + server + " to test with: " + String.join("; ", reasons);
         System.out.println(message);
         if (ci) {
-            return new IllegalStateException(message + " (CI=true: such tests must not be skipped)");
+            return new IllegalStateException(
+                    message + " (CI=true: install it, or add " + server + " to LOCK_TEST_WITHOUT)");
         }
         return Assumptions.abort(message);
     }

@@ -1,0 +1,73 @@
+package io.distributedlock.testreport;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+
+/**
+ * A file to which all test JVMs of one build append what they did. Each line has four tab-separated fields: event, module, subject
+ * and detail. The summary and {@code .ci/run} read it.
+ */
+public final class Journal {
+
+    /** Relative to the root of the project. */
+    static final String FILE = "target/test-journal.tsv";
+
+    /** What a line reports. */
+    public enum Event {
+        /** The subject is a test. */
+        PASSED,
+        /** The subject is a test or class, the detail is the reason. */
+        SKIPPED,
+        /** The subject is a test or class that runs again, the detail is its earlier failure. */
+        RETRIED,
+        /** The subject describes a server that tests used. */
+        SERVER,
+        /** The subject names a server that could not be found, the detail says where it was searched. */
+        MISSING
+    }
+
+    record Entry(Event event, String module, String subject, String detail) {}
+
+    private Journal() {}
+
+    /** Appends a line. Does nothing outside of a Maven build. */
+    public static void append(Event event, String subject, String detail) {
+        String root = System.getProperty("lock.test.root");
+        if (root != null) {
+            append(Path.of(root), new Entry(event, System.getProperty("lock.test.module", ""), subject, detail));
+        }
+    }
+
+    static void append(Path root, Entry entry) {
+        String line = String.join(
+                "\t", entry.event().name(), entry.module(), oneLine(entry.subject()), oneLine(entry.detail()));
+        Path file = root.resolve(FILE);
+        try {
+            Files.createDirectories(file.getParent());
+            Files.writeString(file, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static List<Entry> read(Path root) throws IOException {
+        Path file = root.resolve(FILE);
+        if (!Files.exists(file)) {
+            return List.of();
+        }
+        return Files.readAllLines(file).stream()
+                .map(line -> line.split("\t", -1))
+                .map(field -> new Entry(Event.valueOf(field[0]), field[1], field[2], field[3]))
+                .toList();
+    }
+
+    /** Printable ASCII only: messages of tests contain broken surrogate pairs, too. */
+    static String oneLine(String text) {
+        String line = text.replaceAll("[^!-~]+", " ").strip();
+        return line.length() > 300 ? line.substring(0, 300) + "..." : line;
+    }
+}

@@ -1,0 +1,69 @@
+package io.distributedlock.testreport;
+
+import io.distributedlock.testreport.Journal.Entry;
+import io.distributedlock.testreport.Journal.Event;
+import io.distributedlock.testreport.SurefireReports.Failure;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The last lines of a build: the tests that failed or, if there are none, what was retried, skipped or not tested. */
+final class Summary {
+
+    /** With two lines each, they fit on one screen. */
+    private static final int FAILURES_SHOWN = 5;
+
+    private Summary() {}
+
+    /** @param arguments the root of the project, when the build started (epoch ms), and whether it ran all fast tests */
+    @SuppressWarnings("SystemOut") // its purpose
+    public static void main(String[] arguments) throws IOException {
+        lines(Path.of(arguments[0]), Long.parseLong(arguments[1]), Boolean.parseBoolean(arguments[2]))
+                .forEach(System.out::println);
+    }
+
+    static List<String> lines(Path root, long startMillis, boolean allFastTests) throws IOException {
+        SurefireReports results = SurefireReports.since(root, startMillis);
+        List<String> lines =
+                results.failures().isEmpty() ? gaps(Journal.read(root), allFastTests) : describe(results.failures());
+        return Stream.concat(lines.stream(), results.totals().stream()).toList();
+    }
+
+    private static List<String> describe(List<Failure> failures) {
+        List<String> lines = new ArrayList<>(List.of("", "Failed:"));
+        for (Failure failure : failures.subList(0, Math.min(failures.size(), FAILURES_SHOWN))) {
+            lines.add("  " + failure.test() + " (stack trace and log in " + failure.reports() + ")");
+            lines.add("    " + failure.message());
+        }
+        return lines;
+    }
+
+    private static List<String> gaps(List<Entry> journal, boolean allFastTests) {
+        List<String> lines = new ArrayList<>();
+        of(Event.RETRIED, journal)
+                .forEach(entry -> lines.add("Retried: " + entry.subject() + " after " + entry.detail()));
+        of(Event.MISSING, journal)
+                .map(entry -> "Missing: " + entry.subject() + " (" + entry.detail() + ")")
+                .distinct()
+                .forEach(lines::add);
+        of(Event.SKIPPED, journal)
+                .collect(Collectors.groupingBy(
+                        entry -> entry.detail().replaceFirst("^Assumption failed: ", ""),
+                        TreeMap::new,
+                        Collectors.counting()))
+                .forEach((reason, count) -> lines.add("Skipped " + count + ": " + reason));
+        if (allFastTests) {
+            Stream.of(StoreCoverage.values())
+                    .forEach(store -> store.line(journal).ifPresent(lines::add));
+        }
+        return lines;
+    }
+
+    private static Stream<Entry> of(Event event, List<Entry> journal) {
+        return journal.stream().filter(entry -> entry.event() == event);
+    }
+}

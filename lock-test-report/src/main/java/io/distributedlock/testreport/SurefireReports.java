@@ -1,0 +1,84 @@
+package io.distributedlock.testreport;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import org.w3c.dom.Document;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+import org.xml.sax.SAXException;
+
+/** Reads the results of a build from Surefire's reports, which all modules have, also those that write no journal. */
+final class SurefireReports {
+
+    private final List<Failure> failures = new ArrayList<>();
+    private int tests;
+    private int skipped;
+
+    private SurefireReports() {}
+
+    /**
+     * One failed test.
+     *
+     * @param reports the directory with its stack trace and log
+     */
+    record Failure(String test, String message, Path reports) {}
+
+    static SurefireReports since(Path root, long startMillis) throws IOException {
+        SurefireReports results = new SurefireReports();
+        // Modules are at most two directories deep.
+        try (Stream<Path> reports = Files.find(
+                root,
+                5,
+                (file, attributes) -> file.toString().matches(".*surefire-reports.TEST-.*\\.xml")
+                        && attributes.lastModifiedTime().toMillis() >= startMillis)) {
+            for (Path report : reports.sorted().toList()) {
+                results.add(parse(report), root.relativize(report.getParent()));
+            }
+        }
+        return results;
+    }
+
+    List<Failure> failures() {
+        return failures;
+    }
+
+    /** Returns empty if no test ran. */
+    Optional<String> totals() {
+        String totals = "Tests: %d passed, %d failed, %d skipped"
+                .formatted(tests - skipped - failures.size(), failures.size(), skipped);
+        return tests == 0 ? Optional.empty() : Optional.of(totals);
+    }
+
+    private void add(Document report, Path directory) {
+        tests += report.getElementsByTagName("testcase").getLength();
+        skipped += report.getElementsByTagName("skipped").getLength();
+        addFailures(report.getElementsByTagName("failure"), directory);
+        addFailures(report.getElementsByTagName("error"), directory);
+    }
+
+    private void addFailures(NodeList found, Path directory) {
+        for (int i = 0; i < found.getLength(); i++) {
+            Element failure = (Element) found.item(i);
+            Element test = (Element) failure.getParentNode();
+            String className = test.getAttribute("classname").replaceFirst("^io\\.distributedlock\\.([a-z]+\\.)*", "");
+            String message =
+                    failure.hasAttribute("message") ? failure.getAttribute("message") : failure.getAttribute("type");
+            failures.add(new Failure(className + "." + test.getAttribute("name"), Journal.oneLine(message), directory));
+        }
+    }
+
+    private static Document parse(Path report) throws IOException {
+        try {
+            return DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(report.toFile());
+        } catch (ParserConfigurationException | SAXException e) {
+            throw new IOException("Could not read " + report, e);
+        }
+    }
+}
