@@ -8,12 +8,18 @@ permissions:
 jobs:
   everything:
     runs-on: ubuntu-latest
+    # Its packages are the tested versions in docs/backends.md.
+    container:
+      image: debian:12
+      options: --init --shm-size=1g
     timeout-minutes: 90
     steps:
+      - run: apt-get -q update && apt-get -q install -y --no-install-recommends bzip2 ca-certificates curl git procps unzip
       - uses: actions/checkout@v5
         with:
           # With the commit of the released version.
           fetch-depth: 0
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -22,4 +28,8 @@ jobs:
             25
             17
           cache: maven
+      # For MongoDB, MySQL, Valkey, and the latest Redis and PostgreSQL.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - run: .ci/run

@@ -1,0 +1,63 @@
+# Sourced by .ci/run. Checks on the journal that tests write (see lock-test-report), so that no test or server drops out unnoticed.
+# A line of it has four tab-separated fields: event, module, subject, detail.
+
+fail() {
+  echo "!! $*" >&2
+  return 1
+}
+
+does_without() { # NAME
+  [[ ,${LOCK_TEST_WITHOUT:-}, == *,$1,* ]]
+}
+
+events() { # EVENT JOURNAL
+  awk -F'\t' -v event="$1" '$1 == event' "$2"
+}
+
+expect_tests_of_each_store() { # JOURNAL
+  local store
+  for store in lock-backends/*; do
+    grep -q "^PASSED.lock-${store#*/}"$'\t' "$1" || fail "No test of $store ran."
+  done
+}
+
+expect_tests() { # JOURNAL PATTERN,...
+  local pattern patterns
+  IFS=, read -r -a patterns <<< "$2"
+  for pattern in "${patterns[@]}"; do
+    grep -q $'^PASSED\t[^\t]*\t'"$(sed 's/\*/[^.]*/g; s/\$/[$]/g' <<< "$pattern")[\$.]" "$1" ||
+      fail "No test of $pattern ran. If it was renamed, rename it in .ci/run, too."
+  done
+}
+
+expect_no_installed_server() { # JOURNAL
+  if events SERVER "$1" | grep -v -E 'embedded|in this JVM' || events MISSING "$1" | grep .; then
+    fail "The fast tests above need an installed server. Tag them 'stores'."
+  fi
+}
+
+# Prints "product version" for each version that the table in docs/backends.md calls tested. TestedVersionsTests checks the two that
+# run inside the JVM.
+documented_versions() {
+  sed -n '/^## Which versions/,/^## [^W]/p' docs/backends.md |
+    awk -F' *[|] *' '$4 ~ /^[0-9]/ && $2 != "ZooKeeper" && $2 != "H2" { n = split($4, all, ", "); for (i = 1; i <= n; i++) print $2, all[i] }'
+}
+
+expect_documented_versions() { # JOURNAL
+  local product version missing= versions
+  local -A program=([Redis]='Redis server v=' [Valkey]='Valkey server v=' [etcd]='etcd ' [MongoDB]='mongod '
+    [PostgreSQL]='postgres ' [MySQL]='mysqld ' [MariaDB]='mariadbd ')
+  versions=$(documented_versions)
+  [ -n "$versions" ] || fail "docs/backends.md has no table of tested versions."
+  while read -r product version; do
+    does_without "$product" || does_without "$product-${version%%.*}" ||
+      grep -q $'^SERVER\t.*'"${program[$product]}${version//./[.]}[^0-9]" "$1" || missing+=" $product $version;"
+  done <<< "$versions"
+  if [ -z "$missing" ]; then
+    return
+  elif grep -q '^VERSION_CODENAME=bookworm' /etc/os-release; then
+    fail "docs/backends.md calls these versions tested, but no test ran on them:$missing"
+  else
+    echo "This is not Debian 12, whose packages docs/backends.md lists. Not tested here:$missing"
+  fi
+}
