@@ -11,11 +11,16 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /** Starts a Redis for each test class, because classes run at the same time. */
 final class ServerOfClass implements BeforeAllCallback, BeforeEachCallback, AfterAllCallback {
 
+    /** Marks a test class that runs on the embedded Redis even if another one is on the PATH. */
+    interface Embedded {}
+
     private final Map<Class<?>, RedisServerExtension> servers = new ConcurrentHashMap<>();
 
     @Override
     public void beforeAll(ExtensionContext context) throws Exception {
-        RedisServerExtension server = RedisServerExtension.own();
+        RedisServerExtension server = Embedded.class.isAssignableFrom(context.getRequiredTestClass())
+                ? RedisServerExtension.embedded()
+                : RedisServerExtension.own();
         servers.put(context.getRequiredTestClass(), server);
         server.beforeAll(context);
     }
