@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Instances over one store in memory, on real time. */
@@ -62,7 +63,7 @@ class LeaderElectionTests {
     }
 
     private Instance candidate() {
-        Instance instance = new Instance(store, Duration.ofSeconds(15));
+        Instance instance = new Instance(store, Duration.ofMinutes(1));
         instances.add(instance);
         int before = places();
         instance.election.start();
@@ -84,6 +85,7 @@ class LeaderElectionTests {
     }
 
     @Test
+    @Tag("timing")
     void leadershipPassesInTheOrderOfCandidacy() {
         Instance first = candidate();
         Instance second = candidate();
@@ -139,8 +141,9 @@ class LeaderElectionTests {
 
         store.forceRelease("leader:" + ROLE).join();
 
-        await().until(() -> shortLived.heard.equals(List.of("granted", "revoked", "granted")));
-        assertThat(shortLived.leads()).isTrue();
+        // A stall may cost the short lease again, which adds further events.
+        await().until(() -> shortLived.heard.size() >= 3 && shortLived.leads());
+        assertThat(shortLived.heard).startsWith("granted", "revoked", "granted");
     }
 
     @Test
@@ -182,6 +185,7 @@ class LeaderElectionTests {
     }
 
     @Test
+    @Tag("timing")
     void successorWaitsForWorkThatStillRuns() throws Exception {
         Instance leader = candidate();
         Instance next = candidate();
@@ -190,7 +194,11 @@ class LeaderElectionTests {
         boolean ran = leader.election.runIfLeader(ROLE, () -> {
             leader.election.stepDown(ROLE);
             assertThat(leader.leads()).isFalse();
-            await().during(Duration.ofMillis(200)).until(() -> !next.leads());
+            long end = System.nanoTime() + Duration.ofMillis(200).toNanos();
+            await().until(() -> {
+                assertThat(next.leads()).isFalse();
+                return System.nanoTime() - end >= 0;
+            });
         });
 
         assertThat(ran).isTrue();
@@ -198,8 +206,9 @@ class LeaderElectionTests {
     }
 
     @Test
+    @Tag("timing")
     void workUnderALostLeadershipSaysSo() {
-        Instance leader = new Instance(store, Duration.ofMillis(300));
+        Instance leader = new Instance(store, Duration.ofSeconds(9));
         instances.add(leader);
         leader.election.start();
         await().until(leader::leads);

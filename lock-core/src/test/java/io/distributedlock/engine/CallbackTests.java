@@ -72,21 +72,21 @@ class CallbackTests {
 
         assertThat(engine.acquireAsync(request("free")).thenCompose(Lease::releaseAsync))
                 .as("an answer")
-                .succeedsWithin(ofSeconds(10))
+                .succeedsWithin(ofSeconds(20))
                 .isEqualTo(ReleaseOutcome.RELEASED);
         assertThat(engine.acquireAsync(request("taken").waitTime(ofMillis(50))))
                 .as("a time-out")
-                .failsWithin(ofSeconds(10))
+                .failsWithin(ofSeconds(20))
                 .withThrowableThat()
                 .withCauseInstanceOf(LockNotAcquiredException.class);
         assertThat(losing.lost().toCompletableFuture())
                 .as("a loss")
-                .succeedsWithin(ofSeconds(10))
+                .succeedsWithin(ofSeconds(20))
                 .isEqualTo(LossReason.MAX_HOLD_TIME);
 
         assertThat(blocked).isNotDone();
         mayGoOn.countDown();
-        assertThat(blocked).succeedsWithin(ofSeconds(10));
+        assertThat(blocked).succeedsWithin(ofSeconds(20));
         losing.close();
         taken.close();
     }
@@ -94,10 +94,14 @@ class CallbackTests {
     @Test
     void blockedLossCallbackDelaysNoOtherLoss() {
         CountDownLatch lost = new CountDownLatch(MANY);
+        Thread test = Thread.currentThread();
         List<Lease> leases = losing(engine);
         leases.forEach(lease -> lease.lost().thenRun(() -> {
             lost.countDown();
-            await(mayGoOn);
+            // After a stall the lease is lost already, and the callback runs in the test.
+            if (!Thread.currentThread().equals(test)) {
+                await(mayGoOn);
+            }
         }));
         assertThat(CompletableFuture.runAsync(() -> await(lost))).succeedsWithin(ofSeconds(20));
         leases.forEach(Lease::close);
@@ -120,7 +124,7 @@ class CallbackTests {
                             .toList()))
                     .succeedsWithin(ofSeconds(20));
             assertThat(listened.acquireAsync(request("free")).thenCompose(Lease::releaseAsync))
-                    .succeedsWithin(ofSeconds(10));
+                    .succeedsWithin(ofSeconds(20));
             mayGoOn.countDown();
         }
     }

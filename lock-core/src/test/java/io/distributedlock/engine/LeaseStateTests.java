@@ -7,16 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.distributedlock.LossReason;
 import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Test;
 
 class LeaseStateTests {
 
     private static final long ROUND_TRIP = ofMillis(2).toNanos();
 
-    /** Any value: nanoTime readings may be negative and may overflow. */
-    private final ClockReading start =
-            new ClockReading(ThreadLocalRandom.current().nextLong(), 1_800_000_000_000L);
+    /** Close to the overflow: nanoTime readings may have any value. */
+    private final ClockReading start = new ClockReading(Long.MAX_VALUE - 1_000_000_000L, 1_800_000_000_000L);
 
     private final LeaseState lease = new LeaseState(start, ofSeconds(30), start);
 

@@ -9,6 +9,7 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A lease that one thread closes in the moment in which its owner takes the lock again. */
@@ -17,6 +18,7 @@ class ReEntryRaceTests {
     private static final int ROUNDS = 20_000;
 
     @Test
+    @Tag("timing")
     void lockTakenAgainWhileAnotherThreadClosesItIsHeld() throws Exception {
         LockRequest request = LockRequest.of("order:42");
         ExecutorService closer = Executors.newSingleThreadExecutor();

@@ -44,7 +44,7 @@ class ThreadsOfStoresTests {
 
     private static void awaitOpen(CountDownLatch gate) {
         try {
-            assertThat(gate.await(5, SECONDS)).isTrue();
+            assertThat(gate.await(30, SECONDS)).isTrue();
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
@@ -70,7 +70,7 @@ class ThreadsOfStoresTests {
         CompletableFuture<String> callbackThread =
                 granted.thenApply(leases -> Thread.currentThread().getName());
         gate.countDown();
-        assertThat(callbackThread).succeedsWithin(5, SECONDS).asString().startsWith("lock-callback-");
+        assertThat(callbackThread).succeedsWithin(30, SECONDS).asString().startsWith("lock-callback-");
         granted.join().close();
     }
 
@@ -84,7 +84,7 @@ class ThreadsOfStoresTests {
         CompletableFuture<String> callbackThread =
                 released.thenApply(outcome -> Thread.currentThread().getName());
         gate.countDown();
-        assertThat(callbackThread).succeedsWithin(5, SECONDS).asString().startsWith("lock-callback-");
+        assertThat(callbackThread).succeedsWithin(30, SECONDS).asString().startsWith("lock-callback-");
         assertThat(released).isCompletedWithValue(ReleaseOutcome.RELEASED);
     }
 }

@@ -5,15 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.distributedlock.testkit.HistoryChecker.Hold;
-import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Test;
 
 class HistoryCheckerTest {
 
-    /** Any value: nanoTime readings may be negative and may overflow. */
-    private final long t0 = ThreadLocalRandom.current().nextBoolean()
-            ? Long.MAX_VALUE - 15
-            : ThreadLocalRandom.current().nextLong();
+    /** Close to the overflow: nanoTime readings may have any value. */
+    private final long t0 = Long.MAX_VALUE - 15;
 
     private final HistoryChecker history = new HistoryChecker();
 

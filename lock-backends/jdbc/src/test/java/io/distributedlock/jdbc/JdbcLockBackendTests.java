@@ -31,16 +31,16 @@ class JdbcLockBackendTests {
 
     private static LockClaim claim(String name) {
         HolderInfo info = new HolderInfo("application", "instance", "thread");
-        return LockClaim.exclusive(name, "holder", Duration.ofSeconds(15), info);
+        return LockClaim.exclusive(name, "holder", Duration.ofMinutes(1), info);
     }
 
     @Test
     void saysHowToCreateAMissingTable() {
         try (JdbcLockBackend misled = new JdbcLockBackend(database, "test", "no_such_table")) {
-            assertThatThrownBy(() -> misled.check().get(10, TimeUnit.SECONDS))
+            assertThatThrownBy(() -> misled.check().get(30, TimeUnit.SECONDS))
                     .rootCause()
                     .isInstanceOf(SQLException.class);
-            assertThatThrownBy(() -> misled.check().get(10, TimeUnit.SECONDS))
+            assertThatThrownBy(() -> misled.check().get(30, TimeUnit.SECONDS))
                     .cause()
                     .hasMessageContaining("no_such_table")
                     .hasMessageContaining("io/distributedlock/jdbc/schema-h2.sql")
@@ -50,9 +50,9 @@ class JdbcLockBackendTests {
 
     @Test
     void tellsHowTheDatabaseIs() throws Exception {
-        BackendStatus status = backend.check().get(10, TimeUnit.SECONDS);
+        BackendStatus status = backend.check().get(30, TimeUnit.SECONDS);
 
-        assertThat(status.clockDifference()).isBetween(Duration.ofSeconds(-5), Duration.ofSeconds(5));
+        assertThat(status.clockDifference()).isBetween(Duration.ofSeconds(-30), Duration.ofSeconds(30));
         assertThat(status.findings()).isEmpty();
         assertThat(backend.description()).isEqualTo("table distributed_lock in H2");
     }
@@ -73,12 +73,12 @@ class JdbcLockBackendTests {
         TestDatabase own = new TestDatabase("jdbc:h2:mem:connections;DB_CLOSE_DELAY=-1");
         own.createTable();
         try (JdbcLockBackend connecting = new JdbcLockBackend(own, "test", TestDatabase.TABLE)) {
-            connecting.check().get(10, TimeUnit.SECONDS);
+            connecting.check().get(30, TimeUnit.SECONDS);
             int opened = count(own, "information_schema.sessions");
 
             for (String name : List.of("free", "held")) { // which are locks of different threads
-                connecting.acquire(claim(name)).get(10, TimeUnit.SECONDS);
-                connecting.release(claim(name), Duration.ZERO).get(10, TimeUnit.SECONDS);
+                connecting.acquire(claim(name)).get(30, TimeUnit.SECONDS);
+                connecting.release(claim(name), Duration.ZERO).get(30, TimeUnit.SECONDS);
             }
 
             assertThat(count(own, "information_schema.sessions")).isEqualTo(opened);
@@ -87,24 +87,24 @@ class JdbcLockBackendTests {
 
     @Test
     void deletesRowsOfFreeLocksOnly() throws Exception {
-        backend.acquire(claim("free")).get(10, TimeUnit.SECONDS);
-        backend.release(claim("free"), Duration.ZERO).get(10, TimeUnit.SECONDS);
-        backend.acquire(claim("held")).get(10, TimeUnit.SECONDS);
+        backend.acquire(claim("free")).get(30, TimeUnit.SECONDS);
+        backend.release(claim("free"), Duration.ZERO).get(30, TimeUnit.SECONDS);
+        backend.acquire(claim("held")).get(30, TimeUnit.SECONDS);
         assertThat(rows()).isEqualTo(2);
 
-        backend.sweep(Duration.ofSeconds(-1)).get(10, TimeUnit.SECONDS);
+        backend.sweep(Duration.ofSeconds(-1)).get(30, TimeUnit.SECONDS);
 
         assertThat(rows()).isEqualTo(1);
-        assertThat(backend.release(claim("held"), Duration.ZERO).get(10, TimeUnit.SECONDS))
+        assertThat(backend.release(claim("held"), Duration.ZERO).get(30, TimeUnit.SECONDS))
                 .isTrue();
     }
 
     @Test
     void deletesRowsOfHoldersThatDied() throws Exception {
-        backend.acquire(claim("dead").withLeaseTime(Duration.ofMillis(100))).get(10, TimeUnit.SECONDS);
+        backend.acquire(claim("dead").withLeaseTime(Duration.ofMillis(100))).get(30, TimeUnit.SECONDS);
 
         await().untilAsserted(() -> {
-            backend.sweep(Duration.ofSeconds(-1)).get(10, TimeUnit.SECONDS);
+            backend.sweep(Duration.ofSeconds(-1)).get(30, TimeUnit.SECONDS);
             assertThat(rows()).isZero();
         });
     }

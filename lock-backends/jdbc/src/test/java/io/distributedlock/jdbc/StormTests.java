@@ -19,8 +19,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Nested;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Instances take a few locks while replies are lost, connections break, and the server is killed and restarted.
- * {@code -Dstorm.seconds} sets the duration.
+ * {@code -Dstorm.seconds} sets the duration, and {@code -Dstorm.seed} the seed.
  */
 @Tag("faults")
 @Tag("stores")
@@ -48,7 +48,7 @@ class StormTests {
         private static final Duration LEASE = Duration.ofSeconds(4);
 
         private final HistoryChecker history = new HistoryChecker();
-        private final long seed = System.nanoTime();
+        private final long seed = Long.getLong("storm.seed", 1);
         private final Random random = new Random(seed);
         private volatile boolean over;
 
@@ -76,18 +76,19 @@ class StormTests {
                         .waitTime(Duration.ofSeconds(2))
                         .build();
                 workers = IntStream.range(0, THREADS)
-                        .mapToObj(i -> new Thread(this::work))
+                        .mapToObj(i -> new Random(random.nextLong()))
+                        .map(choices -> new Thread(() -> work(choices)))
                         .toList();
                 workers.forEach(Thread::start);
             }
 
-            private void work() {
+            private void work(Random choices) {
                 while (!over) {
-                    String name = "name-" + ThreadLocalRandom.current().nextInt(NAMES);
+                    String name = "name-" + choices.nextInt(NAMES);
                     try (Lease lease = locks.acquire(LockRequest.of(name))) {
                         long from = System.nanoTime();
                         if (lease.isHeld()) {
-                            LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(2_000_000));
+                            LockSupport.parkNanos(choices.nextLong(2_000_000));
                             long to = System.nanoTime();
                             history.record(new Hold(name, lease.fencingToken(), from, lease.isHeld() ? to : from));
                         }
@@ -97,9 +98,12 @@ class StormTests {
                 }
             }
 
-            void awaitEnd() throws InterruptedException {
+            void awaitEnd() throws InterruptedException, TimeoutException {
                 for (Thread worker : workers) {
-                    worker.join();
+                    worker.join(Duration.ofMinutes(1).toMillis());
+                    if (worker.isAlive()) {
+                        throw new TimeoutException("A worker did not end");
+                    }
                 }
             }
 
@@ -120,17 +124,21 @@ class StormTests {
                 instances.add(new Instance());
             }
             long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
-            while (System.nanoTime() - end < 0) {
-                strike(instances.get(random.nextInt(INSTANCES)));
-                pass(Duration.ofMillis(200 + random.nextInt(1_500)));
-            }
-            over = true;
-            for (Instance instance : instances) {
-                instance.awaitEnd();
+            try {
+                while (System.nanoTime() - end < 0) {
+                    strike(instances.get(random.nextInt(INSTANCES)));
+                    pass(Duration.ofMillis(200 + random.nextInt(1_500)));
+                }
+                over = true;
+                for (Instance instance : instances) {
+                    instance.awaitEnd();
+                }
+                awaitFreeLocks();
+            } finally {
+                over = true;
+                history.verify(); // a violation takes precedence over a timeout
             }
 
-            awaitFreeLocks();
-            history.verify();
             assertThat(history.size()).as("holds, seed %d", seed).isGreaterThan(100);
             System.out.println(history.size() + " holds, seed " + seed);
             for (Instance instance : instances) {

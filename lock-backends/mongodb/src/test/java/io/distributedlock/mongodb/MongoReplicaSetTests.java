@@ -110,6 +110,7 @@ class MongoReplicaSetTests {
     }
 
     @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES) // longer than the limits below, so that the history is verified
     @DisplayName("have one holder at a time while primaries step down between write and reply")
     void primariesStepDown() {
         HistoryChecker history = new HistoryChecker();
@@ -127,16 +128,21 @@ class MongoReplicaSetTests {
                 }))
                 .toList();
 
-        for (int i = 0; i < 5; i++) {
-            int before = history.size();
-            await().atMost(LONG).until(() -> history.size() > before + 20);
-            try {
-                admin(new Document("replSetStepDown", 2).append("force", true));
-            } catch (MongoException connectionClosed) {
-                // It may close those that it has.
+        try {
+            for (int i = 0; i < 5; i++) {
+                int before = history.size();
+                await().atMost(LONG).until(() -> history.size() > before + 20);
+                try {
+                    admin(new Document("replSetStepDown", 2).append("force", true));
+                } catch (MongoException connectionClosed) {
+                    // It may close those that it has.
+                }
             }
+        } finally {
+            over.set(true);
+            history.verify(); // a violation takes precedence over a timeout
         }
-        over.set(true);
+
         workers.forEach(CompletableFuture::join);
 
         history.verify();

@@ -46,6 +46,15 @@ public abstract class ClosingTests {
         return acquire.apply(claim).join().orElseThrow();
     }
 
+    /** Repeats an assertion for this long, and fails at its first violation. Awaitility's {@code during} would start over. */
+    protected static void assertThroughout(Duration time, Runnable assertion) {
+        long end = System.nanoTime() + time.toNanos();
+        Awaitility.await().timeout(time.plus(PATIENCE)).until(() -> {
+            assertion.run();
+            return System.nanoTime() - end >= 0;
+        });
+    }
+
     /** Lets real time pass: leases end by the clock of the server, which no test can move. */
     protected static void pass(Duration time) {
         Awaitility.await().timeout(time.plus(PATIENCE)).pollDelay(time).until(() -> true);

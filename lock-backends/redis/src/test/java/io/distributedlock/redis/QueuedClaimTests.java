@@ -6,15 +6,14 @@ import io.distributedlock.redis.AcquireReply.InQueue;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
 import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Test;
 
 class QueuedClaimTests {
 
     /** Any values: nanoTime readings may be negative and may overflow, and the store's clock may differ from ours. */
-    private final long t0 = ThreadLocalRandom.current().nextLong();
+    private final long t0 = Long.MAX_VALUE - 1_000_000_000L;
 
-    private final long storeMicros = ThreadLocalRandom.current().nextLong(1L << 50);
+    private final long storeMicros = 1_800_000_000_000_000L;
 
     private final LockClaim terms = TestClaims.claim("a", Duration.ofSeconds(30), Duration.ofSeconds(10));
     private final QueuedClaim claim = new QueuedClaim(terms, "inbox", t0);

@@ -59,6 +59,7 @@ class RedisCostTests extends AbstractRedisTests {
     }
 
     @Test
+    @Tag("faults")
     void aLockCostsTheSameAfterManyNames() {
         RedisCommandCounts start = redis.counts();
         IntStream.range(0, 100).forEach(i -> pair(one, "first-" + i));
@@ -75,6 +76,7 @@ class RedisCostTests extends AbstractRedisTests {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 20, 200})
+    @Tag("timing")
     void aHandOffCostsTheSameForManyWaiters(int waiters) {
         LockClaim holder = claim("a", LONG, Duration.ZERO);
         held(one::acquire, holder);
@@ -102,31 +104,30 @@ class RedisCostTests extends AbstractRedisTests {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 20})
+    @Tag("timing")
     void aHandOffCostsNoMoreWhenTheNextClaimFollows(int waiters) {
-        List<LockClaim> claims = new ArrayList<>();
-        List<CompletableFuture<Optional<LockGrant>>> waiting = new ArrayList<>();
-        LockClaim first = claim("a", LONG, LONG);
-        held(one::acquire, first);
-        claims.add(first);
-        for (int i = 1; i <= waiters; i++) {
-            claims.add(claim("a", LONG, LONG));
-            waiting.add(queued(two::acquire, claims.get(i)));
-        }
+        // Runs the scripts directly: a waiting backend may repeat a request, depending on timing.
+        LossyClient client = closedAfterTheTest(new LossyClient(redis));
+        List<LockClaim> claims = IntStream.rangeClosed(0, 2 * waiters)
+                .mapToObj(i -> claim("a", LONG, LONG))
+                .toList();
+        held(client::acquire, claims.get(0));
+        claims.subList(1, waiters + 1)
+                .forEach(claim -> client.replay(claim, client.channel).join());
         RedisCommandCounts before = redis.counts();
 
         for (int i = 0; i < waiters; i++) {
-            LockClaim next = claim("a", LONG, LONG);
-            claims.add(next);
-            CompletableFuture<Boolean> released = two.release(claims.get(i), Duration.ZERO);
-            waiting.add(two.acquire(next));
+            CompletableFuture<Boolean> released = client.scripts.release(claims.get(i), null, Duration.ZERO, false);
+            client.replay(claims.get(waiters + 1 + i), client.channel).join();
             assertThat(released.join()).isTrue();
-            assertThat(waiting.get(i).join()).isPresent();
         }
 
         assertThat(redis.counts().since(before).nested()).isLessThanOrEqualTo((long) waiters * NESTED_PER_HAND_OFF);
+        assertThat(redis.stored.isHeldBy(claims.get(waiters))).isTrue();
     }
 
     @Test
+    @Tag("timing")
     void aHandOffCostsNoMoreThroughAnEmptyQueue() {
         LockClaim holder = claim("a", LONG, LONG);
         held(one::acquire, holder);
@@ -186,6 +187,7 @@ class RedisCostTests extends AbstractRedisTests {
     }
 
     @Test
+    @Tag("timing")
     void waitersSendNothingBeforeTheLeaseTheyWaitForEnds() {
         held(one::acquire, claim("a", LONG, Duration.ZERO));
         List<CompletableFuture<Optional<LockGrant>>> waiting =

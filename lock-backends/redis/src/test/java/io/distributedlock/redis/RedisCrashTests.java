@@ -41,7 +41,7 @@ class RedisCrashTests extends AbstractRedisTests {
 
     /** Lease, jitter and claim time, and some time for the server to restart. */
     private static final Duration SAFETY_PERIOD =
-            LEASE.plusMillis(100).plusSeconds(2).plusSeconds(5);
+            LEASE.plusMillis(100).plusSeconds(2).plusSeconds(10);
 
     /** What a server knows after a crash. */
     enum Memory {

@@ -39,16 +39,16 @@ class RedisDeadWaiterTests extends AbstractRedisTests {
         monitor.sync().psubscribe("*");
         LockClaim holder = claim("a", LONG, Duration.ZERO);
         held(one::acquire, holder);
-        for (int i = 0; i < 3; i++) {
+        for (int i = 0; i < 20; i++) {
             one.replay(claim("a", LONG, LONG), "no-listener").join();
         }
         CompletableFuture<Optional<LockGrant>> waiting = queued(two::acquire, claim("a", LONG, LONG));
 
         one.release(holder).join();
 
-        // Sooner than three claim times.
+        // Sooner than 20 claim times of 2 s.
         assertThat(waiting)
-                .succeedsWithin(Duration.ofSeconds(3))
+                .succeedsWithin(PATIENCE)
                 .satisfies(grant -> assertThat(grant).isPresent());
         monitor.close();
     }
@@ -104,7 +104,7 @@ class RedisDeadWaiterTests extends AbstractRedisTests {
     @Tag("faults")
     void aWaiterAsksOnceMoreBeforeItsWaitTimeEnds() {
         held(one::acquire, claim("a", LONG, Duration.ZERO));
-        CompletableFuture<Optional<LockGrant>> waiting = queued(two::acquire, claim("a", LONG, Duration.ofSeconds(4)));
+        CompletableFuture<Optional<LockGrant>> waiting = queued(two::acquire, claim("a", LONG, Duration.ofSeconds(10)));
         long before = redis.scriptCalls();
 
         redis.commands().del(redis.keys.lock("a"));

@@ -26,6 +26,7 @@ class RedisFailoverTests extends AbstractRedisTests {
     static final RedisServerExtension NEXT = RedisServerExtension.own();
 
     @Test
+    @Tag("timing")
     void anInstanceWhoseSubscriptionStayedAtTheOldServerGetsLocksAgain() throws Exception {
         TcpProxy service = closedAfterTheTest(new TcpProxy(redis.uri.getPort()));
         RedisURI next = RedisURI.create(NEXT.uri());

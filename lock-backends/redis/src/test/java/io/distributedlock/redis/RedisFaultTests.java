@@ -2,7 +2,6 @@ package io.distributedlock.redis;
 
 import static io.distributedlock.redis.TestClaims.claim;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
@@ -133,7 +132,9 @@ public class RedisFaultTests extends AbstractRedisTests {
 
         // The request is still in the server's socket: it must not get the lock after the release.
         Retry.untilReply(() -> backend.release(claim, Duration.ZERO));
-        await().during(Duration.ofMillis(500)).until(() -> redis.commands().get(redis.keys.lock("a")) == null);
+        assertThroughout(
+                Duration.ofMillis(500),
+                () -> assertThat(redis.commands().get(redis.keys.lock("a"))).isNull());
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A server that has reached its maxmemory: it grants no new locks, and keeps those that are held. */
@@ -54,6 +55,7 @@ class RedisFullTests extends AbstractRedisTests {
     }
 
     @Test
+    @Tag("timing")
     void aFullServerPassesLocksOn() {
         LockClaim holder = claim("a", LONG, Duration.ZERO);
         held(backend::acquire, holder);

@@ -32,7 +32,10 @@ class RedisHandOffTests extends AbstractRedisTests {
         LockClaim holder = claim("a", Duration.ofSeconds(2), Duration.ZERO);
         held(one::acquire, holder);
         two.postman((message, inbox) -> {});
-        CompletableFuture<Optional<LockGrant>> waiting = queued(two::acquire, claim("a", Duration.ofSeconds(2), LONG));
+        LockClaim waiter = claim("a", Duration.ofSeconds(2), LONG);
+        CompletableFuture<Optional<LockGrant>> waiting = two.acquire(waiter);
+        // After a stall the holder's lease has expired, and the waiter is never queued.
+        await().until(() -> redis.stored.isQueued(waiter) || waiting.isDone());
 
         one.release(holder).join();
 
@@ -45,7 +48,8 @@ class RedisHandOffTests extends AbstractRedisTests {
     @Test
     void aDeadHolderIsFollowedWhenItsLeaseEnds() {
         held(one::acquire, claim("a", Duration.ofMillis(500), Duration.ZERO));
-        CompletableFuture<Optional<LockGrant>> waiting = queued(two::acquire, claim("a", LONG, LONG));
+
+        CompletableFuture<Optional<LockGrant>> waiting = two.acquire(claim("a", LONG, LONG));
 
         assertThat(waiting)
                 .succeedsWithin(PATIENCE)

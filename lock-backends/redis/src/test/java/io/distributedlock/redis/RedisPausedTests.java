@@ -36,19 +36,20 @@ class RedisPausedTests extends AbstractRedisTests {
 
     @Test
     void aClaimThatWasNeverSentNeedsNoRelease() {
+        RedisLockBackend usual = closedAfterTheTest(redis.backend());
         LockClaim claim = claim("a", LONG, Duration.ZERO);
         server.pause();
         try {
-            CompletableFuture<Optional<LockGrant>> asked = backend.acquire(claim);
+            CompletableFuture<Optional<LockGrant>> asked = usual.acquire(claim);
 
-            assertThat(backend.release(claim, Duration.ZERO))
+            assertThat(usual.release(claim, Duration.ZERO))
                     .succeedsWithin(PATIENCE)
                     .isEqualTo(false);
             assertThat(asked).isCompletedWithValue(Optional.empty());
         } finally {
             server.resume();
         }
-        held(backend::acquire, claim("opens the connection", LONG, Duration.ZERO));
+        held(usual::acquire, claim("opens the connection", LONG, Duration.ZERO));
         assertThat(redis.commands().get(redis.keys.lock("a"))).isNull();
     }
 
@@ -72,10 +73,13 @@ class RedisPausedTests extends AbstractRedisTests {
             server.resume();
         }
 
-        await().during(Duration.ofMillis(500)).until(() -> claims.stream().noneMatch(redis.stored::isHeldBy));
+        // The server first runs the buffered requests, which may take the locks until the releases follow.
+        await().pollDelay(Duration.ofMillis(500)).until(() -> claims.stream().noneMatch(redis.stored::isHeldBy));
+        assertThroughout(Duration.ofMillis(500), () -> assertThat(claims).noneMatch(redis.stored::isHeldBy));
     }
 
     @Test
+    @Tag("timing")
     void aReplacedConnectionStillDeliversItsReplies() {
         RedisLockBackend usual = closedAfterTheTest(redis.backend());
         held(usual::acquire, claim("opens both connections", LONG, LONG));

@@ -116,6 +116,7 @@ class RedisQueueTests extends AbstractRedisTests {
     }
 
     @Test
+    @Tag("timing")
     void aFullServerPassesLocksOnAndGrantsNoNewOnes() {
         LockClaim holder = claim("a", LONG, Duration.ZERO);
         held(one::acquire, holder);

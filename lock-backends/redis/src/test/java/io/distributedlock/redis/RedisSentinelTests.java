@@ -102,15 +102,20 @@ class RedisSentinelTests extends ClosingTests {
         List<Caller> callers = IntStream.range(0, 6)
                 .mapToObj(i -> new Caller(instances.get(i % 2), "hot-" + i % 3))
                 .toList();
-        awaitFurtherGrants(callers);
+        int next;
+        try {
+            awaitFurtherGrants(callers);
 
-        loss.begin(primary);
-        int next = SERVERS.awaitPrimary(REPLICAS - 1);
-        loss.end(primary);
+            loss.begin(primary);
+            next = SERVERS.awaitPrimary(REPLICAS - 1);
+            loss.end(primary);
 
-        awaitFurtherGrants(callers);
-        callers.forEach(Caller::end);
-        history.verify();
+            awaitFurtherGrants(callers);
+            callers.forEach(Caller::end);
+        } finally {
+            history.verify(); // a violation takes precedence over a timeout
+        }
+
         assertThat(next).isNotEqualTo(primary);
         assertThat(leases).allMatch(Lease::isHeld);
         try (Redis there = redis.at(SERVERS.uri(next))) {
@@ -135,9 +140,9 @@ class RedisSentinelTests extends ClosingTests {
             await().atMost(FAILOVER).until(() -> there.lastToken("a") > before);
             awaitFurtherGrants(callers);
             callers.forEach(Caller::end);
-            assertThat(callers).allMatch(Caller::sawTokensGrow);
         } finally {
             loss.end(primary);
+            assertThat(callers).allMatch(Caller::sawTokensGrow); // a violation takes precedence over a timeout
         }
     }
 

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -109,8 +110,9 @@ class RedisSharedTests extends AbstractRedisTests {
     }
 
     @Test
+    @Tag("timing")
     void aPlaceThatWasTheOnlyOneIsKeptForItsTimeAndLeavesRoomForOthers() {
-        assertThat(backend.release(hold("a", 2), Duration.ofSeconds(2)).join()).isTrue();
+        assertThat(backend.release(hold("a", 2), Duration.ofSeconds(8)).join()).isTrue();
 
         assertThat(isGranted(claim("a", LONG, Duration.ZERO))).isFalse();
         hold("a", 2);
@@ -154,6 +156,7 @@ class RedisSharedTests extends AbstractRedisTests {
     }
 
     @Test
+    @Tag("timing")
     void aFullServerKeepsSharedLocksAndPassesThemOn() {
         hold("b", 0);
         LockGrant first = held(backend::acquire, shared("a", 2));

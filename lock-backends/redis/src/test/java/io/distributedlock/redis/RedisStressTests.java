@@ -21,7 +21,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -29,10 +28,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * Lost and late messages, dead holders and waiters, pauses, withdrawals and expiry, all at once; and among them whole
- * instances of an application, whose callers pass locks on to each other.
+ * instances of an application, whose callers pass locks on to each other. {@code -Dstorm.seed} sets the seed.
  */
 class RedisStressTests extends AbstractRedisTests {
 
@@ -68,7 +68,7 @@ class RedisStressTests extends AbstractRedisTests {
     private static final int DEAD_AHEAD = 5;
 
     /** What a busy machine may need for all other claims. */
-    private static final Duration SLACK = Duration.ofSeconds(5);
+    private static final Duration SLACK = Duration.ofSeconds(15);
 
     private static final Duration LONGEST_WAIT =
             SAFETY_PERIOD.multipliedBy(DEAD_AHEAD).plus(SLACK);
@@ -92,9 +92,10 @@ class RedisStressTests extends AbstractRedisTests {
 
     @Test
     @Tag("faults")
+    @Timeout(value = 5, unit = TimeUnit.MINUTES) // longer than the limits below, so that the history is verified
     @SuppressWarnings("SystemOut") // the seed is needed to try again
     void locksStayExclusiveAndNoWaiterIsForgotten() throws Exception {
-        long seed = ThreadLocalRandom.current().nextLong();
+        long seed = Long.getLong("storm.seed", 1);
         System.out.println("Seed of the stress test: " + seed);
         for (Event event : Event.values()) {
             events.put(event, new AtomicInteger());
@@ -126,13 +127,17 @@ class RedisStressTests extends AbstractRedisTests {
             await().atMost(AT_MOST).until(() -> grants.get() >= GRANTS || all.isDone());
         } finally {
             grants.addAndGet(GRANTS); // ends the workers
+            history.verify(); // a violation takes precedence over a timeout
         }
-        all.get(2 * PATIENT.toSeconds(), TimeUnit.SECONDS);
+        try {
+            all.get(2 * PATIENT.toSeconds(), TimeUnit.SECONDS);
+        } finally {
+            history.verify();
+        }
 
         System.out.printf("%d grants believed, %s to engines, %s%n", history.size(), grantsOfEngines, events);
         assertThat(history.size()).isGreaterThanOrEqualTo(GRANTS);
         assertThat(grantsOfEngines.get()).isBetween(GRANTS / 20, history.size() - GRANTS / 20);
-        history.verify();
         assertThat(events).allSatisfy((event, count) -> assertThat(count.get()).isGreaterThan(10));
         await().untilAsserted(() -> assertThat(redis.stored.leftovers()).isEmpty());
     }

@@ -47,7 +47,10 @@ final class BackendCalls {
 
     /** Looks every 10 ms: most of what tests wait for comes within a few. */
     static ConditionFactory await() {
-        return Awaitility.await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(10));
+        return Awaitility.await()
+                .atMost(Duration.ofSeconds(30))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(10));
     }
 
     static <T> T get(CompletableFuture<T> reply) throws Exception {

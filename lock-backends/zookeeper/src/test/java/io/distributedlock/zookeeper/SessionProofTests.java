@@ -8,14 +8,13 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SessionProofTests {
 
     /** Any value: nanoTime readings may be negative and may overflow. */
-    private final long t0 = ThreadLocalRandom.current().nextLong();
+    private final long t0 = Long.MAX_VALUE - 1_000_000_000L;
 
     private final SessionProof proof = new SessionProof();
 

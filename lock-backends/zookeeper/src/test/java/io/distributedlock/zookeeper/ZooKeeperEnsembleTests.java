@@ -70,7 +70,7 @@ class ZooKeeperEnsembleTests {
 
         Renewal renewal = await().atMost(SESSION)
                 .ignoreExceptions()
-                .until(() -> get(one.renew(List.of(grant))).get(0), Renewal.Renewed.class::isInstance);
+                .until(() -> get(one.renew(List.of(grant))).get(0), reply -> !(reply instanceof Renewal.Unknown));
         assertThat(renewal).isInstanceOf(Renewal.Renewed.class);
         assertThat(await().atMost(SESSION).ignoreExceptions().until(() -> get(two.acquire(claim("held"))), x -> true))
                 .isEmpty();

@@ -225,8 +225,11 @@ class ZooKeeperFaultTests {
     void aConnectionThatBreaksRightBeforeARenewalShortensTheLeaseByASecondAtMost() throws Exception {
         try (LockEngine engine = LockEngine.builder(one).build()) {
             // The requests of the engine's startup, and of its cleanup, prove the session too.
-            await().during(Duration.ofSeconds(1))
+            await().pollDelay(Duration.ofMillis(500))
                     .until(() -> server.children("/locks/shop").isEmpty());
+            await().pollDelay(Duration.ofSeconds(1))
+                    .until(() -> server.children("/locks/shop").isEmpty());
+            long end = System.nanoTime() + Duration.ofMillis(6_500).toNanos();
             Lease lease = engine.acquire(LockRequest.of("a"));
             // The first renewal comes at least 1.7 s after the grant.
             await().pollDelay(Duration.ofMillis(1500)).until(lease::isHeld);
@@ -234,7 +237,12 @@ class ZooKeeperFaultTests {
             proxy.breakDown();
 
             // Counted from the grant, the lease would end after 6 s: two thirds of the session, less a margin.
-            await().during(Duration.ofSeconds(5)).atMost(SESSION).until(lease::isHeld);
+            await().until(() -> {
+                boolean held = lease.isHeld();
+                boolean over = System.nanoTime() - end >= 0;
+                assertThat(held || over).as("held for 6.5 s").isTrue();
+                return over;
+            });
             proxy.mend();
             lease.release();
         }

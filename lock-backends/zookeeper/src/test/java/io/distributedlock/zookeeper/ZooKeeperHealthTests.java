@@ -20,6 +20,7 @@ import org.apache.zookeeper.ZooDefs.Perms;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +50,7 @@ class ZooKeeperHealthTests {
     }
 
     @Test
+    @Tag("timing")
     void aHealthCheckAcquiresALockOfItsOwnAndLeavesNothingBehind() throws Exception {
         grant(backend, claim("a"));
         server.requests();
@@ -62,6 +64,7 @@ class ZooKeeperHealthTests {
     }
 
     @Test
+    @Tag("timing")
     void healthChecksDoNotDisturbEachOther() throws Exception {
         try (ZooKeeperLockBackend other = backend()) {
             List<CompletableFuture<BackendStatus>> checks = new ArrayList<>();
@@ -98,6 +101,7 @@ class ZooKeeperHealthTests {
     }
 
     @Test
+    @Tag("timing")
     void aMissingRightToDeleteIsNamedAndLeavesOneNodeAfterManyHealthChecks() throws Exception {
         try (ApplicationClient client = ApplicationClient.allowed(server.address(), Perms.READ | Perms.CREATE)) {
             ZooKeeperLockBackend careless = new ZooKeeperLockBackend(client.curator(), "/careless", namespace);

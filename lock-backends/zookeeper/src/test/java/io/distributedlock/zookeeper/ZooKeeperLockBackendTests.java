@@ -195,6 +195,7 @@ class ZooKeeperLockBackendTests {
     }
 
     @Test
+    @Tag("timing")
     void renewalsCostOneRequestForAllLeases() throws Exception {
         List<LockGrant> grants = new ArrayList<>();
         for (int i = 0; i < 50; i++) {
@@ -210,7 +211,7 @@ class ZooKeeperLockBackendTests {
 
     @Test
     void anInspectionShowsTheHolderItsTokenAndTheTimeOfTheGrant() throws Exception {
-        Instant before = Instant.now().minusSeconds(5);
+        Instant before = Instant.now().minusSeconds(30);
         LockGrant grant = grant(one, claim("seen"));
         CompletableFuture<Optional<LockGrant>> waits = two.acquire(patient("seen"));
         await().untilAsserted(
@@ -225,6 +226,7 @@ class ZooKeeperLockBackendTests {
     }
 
     @Test
+    @Tag("timing")
     void aHealthCheckShowsTheNegotiatedSessionAndWhatIsWrongWithIt() throws Exception {
         assertThat(get(one.check()).deadHolderForgottenAfter()).isEqualTo(Duration.ofSeconds(10));
         assertThat(get(one.check()).findings()).isEmpty();

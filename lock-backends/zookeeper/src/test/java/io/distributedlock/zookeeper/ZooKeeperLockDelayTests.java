@@ -77,6 +77,7 @@ class ZooKeeperLockDelayTests {
     }
 
     @Test
+    @Tag("timing")
     void aRenewedLeaseLeavesRoomForTheLockDelay() throws Exception {
         LockGrant held = grant(one, delayed("a"));
 
@@ -117,6 +118,7 @@ class ZooKeeperLockDelayTests {
     }
 
     @Test
+    @Tag("timing")
     void aForcedReleaseEndsTheLockDelay() throws Exception {
         LockGrant lost = grant(one, delayed("a"));
         get(one.release(lost.claim(), DELAY));
@@ -145,6 +147,7 @@ class ZooKeeperLockDelayTests {
     }
 
     @Test
+    @Tag("timing")
     void aBackendWithoutHeldLocksClosesItsSessionAtOnce() throws Exception {
         release(one, grant(one, delayed("a")).claim());
         long session = one.session();
@@ -174,6 +177,7 @@ class ZooKeeperLockDelayTests {
     }
 
     @Test
+    @Tag("timing")
     void aLockDelayLongerThanTheSessionIsRefusedAndLeavesNoNode() throws Exception {
         LockClaim claim = delayed("a", Duration.ofMinutes(1));
 
@@ -189,6 +193,7 @@ class ZooKeeperLockDelayTests {
     }
 
     @Test
+    @Tag("timing")
     void aLockDelayCostsNoRequest() throws Exception {
         release(one, grant(one, delayed("first")).claim());
         server.requests();

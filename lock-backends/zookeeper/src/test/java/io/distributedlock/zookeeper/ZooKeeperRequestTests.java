@@ -23,6 +23,7 @@ import org.apache.zookeeper.ZooDefs.Perms;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +59,7 @@ class ZooKeeperRequestTests {
     }
 
     @Test
+    @Tag("timing")
     void anUncontendedLockCostsThreeRequestsInTwoRoundTrips() throws Exception {
         release(one, grant(one, claim(LOCK)).claim());
         server.requests();
@@ -70,6 +72,7 @@ class ZooKeeperRequestTests {
     }
 
     @Test
+    @Tag("timing")
     void aNewNameCostsOneMoreRequestAndNoFurtherRoundTrip() throws Exception {
         release(one, grant(one, claim("another")).claim());
         await().untilAsserted(() -> assertThat(server.children(base)).isEmpty());
@@ -97,6 +100,7 @@ class ZooKeeperRequestTests {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 24})
+    @Tag("timing")
     void aHandOffCostsFiveRequestsForAnyNumberOfWaiters(int waiters) throws Exception {
         for (ZooKeeperLockBackend backend : all) {
             get(backend.inspect(LOCK));
@@ -124,6 +128,7 @@ class ZooKeeperRequestTests {
     }
 
     @Test
+    @Tag("timing")
     void heldLocksTogetherCostOneRequestInATenthOfTheSession() throws Exception {
         Duration session = Duration.ofSeconds(2);
         try (ZooKeeperLockBackend holder = new ZooKeeperLockBackend(
@@ -152,6 +157,7 @@ class ZooKeeperRequestTests {
     }
 
     @Test
+    @Tag("timing")
     void aLeaseThatBeginsLongAfterTheLastProofOfTheSessionGetsANewProof() throws Exception {
         LockClaim holder = claim(LOCK);
         grant(one, holder);
@@ -168,6 +174,7 @@ class ZooKeeperRequestTests {
     }
 
     @Test
+    @Tag("timing")
     void aWaiterThatLeavesCostsTheNextOneRead() throws Exception {
         LockClaim holder = claim(LOCK);
         grant(one, holder);

@@ -70,6 +70,7 @@ class ZooKeeperSessionLimitTests {
     }
 
     @Test
+    @Tag("faults")
     void aClaimBeyondTheLimitIsRefusedUntilAnotherOneIsReleased() throws Exception {
         List<LockClaim> held = takeAllThatFit(ZooKeeperSessionLimitTests::longName);
         LockClaim last = held.get(held.size() - 1);
@@ -87,6 +88,7 @@ class ZooKeeperSessionLimitTests {
     }
 
     @Test
+    @Tag("faults")
     void aNewSessionHasRoomForAsManyClaimsAsTheOneBefore() throws Exception {
         int fitting = takeAllThatFit(ZooKeeperSessionLimitTests::longName).size();
         long session = one.session();

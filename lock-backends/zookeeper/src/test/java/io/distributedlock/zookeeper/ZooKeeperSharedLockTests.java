@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +71,7 @@ class ZooKeeperSharedLockTests {
     }
 
     @Test
+    @Tag("timing")
     void anUncontendedSharedLockCostsAsMuchAsAnExclusiveOne() throws Exception {
         release(one, grant(one, shared(LOCK)).claim());
         server.requests();
@@ -80,6 +82,7 @@ class ZooKeeperSharedLockTests {
     }
 
     @Test
+    @Tag("timing")
     void oneListLetsAllReadersOfAnInstanceIn() throws Exception {
         LockClaim writer = claim(LOCK);
         grant(one, writer);

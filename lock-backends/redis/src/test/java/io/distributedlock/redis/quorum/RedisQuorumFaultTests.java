@@ -151,14 +151,17 @@ class RedisQuorumFaultTests extends ClosingTests {
             }
         });
 
-        for (int node = 0; node < 5; node++) {
-            restart(node);
-            awaitAllNodes();
-            pass(Duration.ofMillis(500));
+        try {
+            for (int node = 0; node < 5; node++) {
+                restart(node);
+                awaitAllNodes();
+                pass(Duration.ofMillis(500));
+            }
+        } finally {
+            ended.set(true);
+            renewals.join(); // a lost lease takes precedence over a timeout
         }
 
-        ended.set(true);
-        renewals.join();
         assertThat(one.renew(List.of(grant)).join()).hasOnlyElementsOfType(Renewal.Renewed.class);
         assertThat(two.acquire(claim("a", LONGEST_LEASE, Duration.ZERO)).join()).isEmpty();
     }
@@ -196,17 +199,21 @@ class RedisQuorumFaultTests extends ClosingTests {
                     task -> new Thread(task).start()));
         }
 
-        pass(Duration.ofSeconds(1));
-        restart(0);
-        awaitAllNodes();
-        save(1);
-        restart(1);
-        awaitAllNodes();
-        restart(2);
-        awaitAllNodes();
-        pass(Duration.ofSeconds(1));
+        try {
+            pass(Duration.ofSeconds(1));
+            restart(0);
+            awaitAllNodes();
+            save(1);
+            restart(1);
+            awaitAllNodes();
+            restart(2);
+            awaitAllNodes();
+            pass(Duration.ofSeconds(1));
+        } finally {
+            ended.set(true);
+            history.verify(); // a violation takes precedence over a timeout
+        }
 
-        ended.set(true);
         CompletableFuture.allOf(callers.toArray(CompletableFuture[]::new)).get();
         history.verify();
         System.out.printf("%d grants while nodes were restarted, %d calls failed%n", history.size(), failures.get());

@@ -376,7 +376,7 @@ class ScriptBatchTests extends AbstractRedisTests {
             Long.toString(FieldCodec.millis(claim.waitTime())),
             Integer.toString(claim.tokens()),
             "shop host:1 main",
-            inbox + " 2000 0 " + FieldCodec.millis(claim.waitTime())
+            inbox + " 30000 0 " + FieldCodec.millis(claim.waitTime())
         };
         return request(Script.ACQUIRE, claim, arguments, answer);
     }

@@ -132,7 +132,9 @@ class SentinelWatchTests extends ClosingTests {
             sentinel(2).remove("main");
             monitor(0, former);
 
-            await().during(Duration.ofSeconds(3)).until(() -> byAll.isOpen() && byOne.isOpen());
+            assertThroughout(
+                    Duration.ofSeconds(3),
+                    () -> assertThat(List.of(byAll, byOne)).allMatch(StatefulRedisConnection::isOpen));
             await("Sentinels that were set up anew")
                     .atMost(Duration.ofMinutes(1))
                     .until(() -> !byOne.isOpen());

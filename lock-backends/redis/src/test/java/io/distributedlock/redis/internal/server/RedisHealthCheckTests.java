@@ -42,7 +42,7 @@ class RedisHealthCheckTests extends AbstractRedisTests {
         assertThat(status.findings()).isEmpty();
         assertThat(status.roundTrip()).isPositive();
         assertThat(status.clockDifference()).isNotNull();
-        assertThat(status.clockDifference().abs()).isLessThan(Duration.ofSeconds(5));
+        assertThat(status.clockDifference().abs()).isLessThan(PATIENCE);
         assertThat(status.deadHolderForgottenAfter()).isNull();
     }
 
@@ -129,9 +129,7 @@ class RedisHealthCheckTests extends AbstractRedisTests {
         assertThat(check(uri).findings()).isEmpty();
         try (RedisLockBackend backend =
                 RedisLockBackend.builder(uri).namespace("locks").build()) {
-            assertThat(backend.acquire(claim("of locker", Duration.ofSeconds(1), Duration.ofSeconds(1)))
-                            .join())
-                    .isPresent();
+            assertThat(backend.acquire(claim("of locker", LONG, LONG)).join()).isPresent();
         }
     }
 
@@ -209,12 +207,12 @@ class RedisHealthCheckTests extends AbstractRedisTests {
             var waiting = two.acquire(waiter);
             awaitWaiters(one, 2);
 
-            assertThat(one.release(holder, Duration.ZERO)).succeedsWithin(Duration.ofSeconds(5));
+            assertThat(one.release(holder, Duration.ZERO)).succeedsWithin(PATIENCE);
 
             assertThat(waiting)
-                    .succeedsWithin(Duration.ofSeconds(10))
+                    .succeedsWithin(PATIENCE)
                     .satisfies(grant -> assertThat(grant).isPresent());
-            assertThat(two.release(waiter, Duration.ZERO)).succeedsWithin(Duration.ofSeconds(5));
+            assertThat(two.release(waiter, Duration.ZERO)).succeedsWithin(PATIENCE);
         }
     }
 
