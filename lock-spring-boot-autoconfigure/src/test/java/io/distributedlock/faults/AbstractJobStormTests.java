@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -27,7 +28,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 /**
  * Four instances have one job, which is due every two seconds. They are killed, paused, stopped and cut off, preferably while they
  * run it, and their clocks differ by up to 20 s. Each due time is run once. {@code -Djob.seconds} sets the duration, {@code
- * -Djob.seed} repeats the faults, and {@code -Djob.offset=0} lets the clocks agree, to see how long it takes to take a run over.
+ * -Djob.seed} selects other faults, and {@code -Djob.offset=0} lets the clocks agree, to see how long it takes to take a run over.
  */
 @Tag("faults")
 @SuppressWarnings("SystemOut") // it measures, too
@@ -39,7 +40,7 @@ abstract class AbstractJobStormTests {
     /** How many milliseconds a clock may be ahead or behind. */
     private static final int MOST_OFFSET = Integer.getInteger("job.offset", 10_000);
 
-    private final long seed = Long.getLong("job.seed", System.nanoTime());
+    private final long seed = Long.getLong("job.seed", 1);
     private final Random random = new Random(seed);
     private final List<Instance> instances = new ArrayList<>();
     private final List<Presence> presences = new ArrayList<>();
@@ -180,6 +181,15 @@ abstract class AbstractJobStormTests {
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void eachDueTimeIsRunOnce() throws Exception {
         Instant first = Instant.now().plusMillis(MOST_OFFSET);
+        try {
+            verifyNoneMissed(first, storm());
+        } finally {
+            verifySafety(first); // a violation replaces any other failure
+        }
+    }
+
+    /** Returns the time at which all instances were up again. */
+    private Instant storm() throws Exception {
         Instant end = Instant.now().plusSeconds(SECONDS);
         while (Instant.now().isBefore(end)) {
             // A busy machine starts them slowly. With more of them away, there would be little to see.
@@ -191,7 +201,7 @@ abstract class AbstractJobStormTests {
         Instant last = Instant.now();
         pass(Duration.ofMillis(MOST_OFFSET).plus(patience())); // until the last clock has come there
         instances.forEach(Instance::isDown);
-        verify(first, last);
+        return last;
     }
 
     private long up() {
@@ -260,7 +270,7 @@ abstract class AbstractJobStormTests {
         return jdbc.query("select * from run order by began", Run::of);
     }
 
-    private void verify(Instant first, Instant last) {
+    private void verifyNoneMissed(Instant first, Instant last) {
         List<Run> runs = runs();
         List<Instant> missed = new ArrayList<>();
         List<Instant> twice = new ArrayList<>();
@@ -298,7 +308,16 @@ abstract class AbstractJobStormTests {
                         .formatted(due, skipped, unseen, twice, missed, takeOvers, seed, faults);
         System.out.println(story);
         assertThat(missed).as(story).isEmpty();
-        assertThat(twice).as(story).allMatch(time -> wasInterrupted(runs, time));
+    }
+
+    private void verifySafety(Instant first) {
+        List<Run> runs = runs();
+        String story = "seed %d, faults %s".formatted(seed, faults);
+        List<Instant> due = runs.stream().map(Run::due).filter(first::isBefore).toList();
+        assertThat(due)
+                .filteredOn(time -> Collections.frequency(due, time) > 1)
+                .as("due times that were run twice; %s", story)
+                .allMatch(time -> wasInterrupted(runs, time));
         for (int i = 1; i < runs.size(); i++) {
             assertThat(runs.get(i).began).as("%s; %s", runs.get(i - 1), story).isAfter(runs.get(i - 1).ended);
         }

@@ -2,6 +2,7 @@ package io.distributedlock.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.distributedlock.Throughout;
 import io.distributedlock.testserver.ChildJvm;
 import io.distributedlock.testserver.Signal;
 import java.io.IOException;
@@ -81,14 +82,15 @@ abstract class AbstractPausedHolderTests {
             first.send(Signal.STOP);
             second.say("add");
             // They get the locks after the leases, and then wait for the open transactions of the first process.
-            long before = count(second, "READ");
-            Awaitility.await()
-                    .during(lease().plusSeconds(1))
-                    .atMost(PATIENCE)
-                    .until(() -> count(second, "READ") == before);
+            long before = (long) COUNTERS * (pause - 1);
+            Throughout.check(
+                    lease().plusSeconds(1),
+                    () -> assertThat(count(second, "READ"))
+                            .as("reads behind an entered fence")
+                            .isEqualTo(before));
             first.send(Signal.CONT);
             first.say("go");
-            awaitAll(first, "REFUSED", COUNTERS * pause);
+            awaitRefusals(COUNTERS * pause, "DONE");
             awaitAll(second, "READ", COUNTERS * pause);
             second.say("go");
             awaitAll(second, "DONE", COUNTERS * pause);
@@ -111,7 +113,7 @@ abstract class AbstractPausedHolderTests {
             awaitAll(second, "ENTERED", COUNTERS * pause);
             first.send(Signal.CONT);
             first.say("go");
-            awaitAll(first, "REFUSED", COUNTERS * pause);
+            awaitRefusals(COUNTERS * pause, "ENTERED");
         }
         assertThat(count(first, "ENTERED")).as("stale tokens accepted").isZero();
         assertThat(first.lines())
@@ -119,11 +121,29 @@ abstract class AbstractPausedHolderTests {
                 .allSatisfy(line -> assertThat(line).endsWith("StaleTokenException"));
     }
 
+    /** A stale holder that is accepted fails the assertion instead of causing a timeout. */
+    private void awaitRefusals(int times, String accepted) {
+        awaitAll(
+                first,
+                "REFUSED",
+                times,
+                () -> assertThat(count(first, accepted))
+                        .as("stale holders that said %s", accepted)
+                        .isZero());
+    }
+
     private static void awaitAll(ChildJvm child, String word, int times) {
+        awaitAll(child, word, times, () -> {});
+    }
+
+    private static void awaitAll(ChildJvm child, String word, int times, Runnable invariant) {
         try {
-            Awaitility.await().atMost(PATIENCE).until(() -> count(child, word) >= times);
+            Awaitility.await().atMost(PATIENCE).until(() -> {
+                invariant.run();
+                return count(child, word) >= times;
+            });
         } catch (ConditionTimeoutException e) {
-            throw new AssertionError(
+            throw new ConditionTimeoutException(
                     "Awaited %d times %s, but heard: %s".formatted(times, word, String.join("\n", child.lines())), e);
         }
     }

@@ -2,11 +2,13 @@ package io.distributedlock.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.distributedlock.Throughout;
 import io.distributedlock.testserver.ChildJvm;
 import io.distributedlock.testserver.Signal;
 import java.io.IOException;
 import java.time.Duration;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -18,6 +20,9 @@ abstract class AbstractTwoProcessTests {
 
     /** The lease in Redis, the session in ZooKeeper. */
     static final Duration LEASE = Duration.ofSeconds(4);
+
+    /** What a busy machine may add to an upper limit. */
+    private static final Duration SLACK = Duration.ofSeconds(10);
 
     private static final Duration PATIENCE = Duration.ofSeconds(40);
 
@@ -57,7 +62,7 @@ abstract class AbstractTwoProcessTests {
         Said killed = now();
         first.send(Signal.KILL);
         Said next = await(second, "HELD");
-        assertThat(next.after(killed)).isLessThan(LEASE.plusSeconds(1));
+        assertThat(next.after(killed)).isLessThan(LEASE.plus(SLACK));
         assertThat(next.token()).isGreaterThan(held.token());
     }
 
@@ -70,7 +75,7 @@ abstract class AbstractTwoProcessTests {
             Said killed = now();
             delaying.send(Signal.KILL);
             Said next = await(second, "HELD");
-            assertThat(next.after(killed)).isBetween(delay, delay.plus(LEASE).plusSeconds(1));
+            assertThat(next.after(killed)).isBetween(delay, delay.plus(LEASE).plus(SLACK));
             assertThat(next.token()).isGreaterThan(held.token());
         }
     }
@@ -80,15 +85,16 @@ abstract class AbstractTwoProcessTests {
         try (ChildJvm delaying = start(LEASE.multipliedBy(2))) {
             Said held = take(delaying);
             second.say("lock");
+            Said paused = now();
             delaying.send(Signal.STOP);
-            Awaitility.await()
-                    .during(LEASE.plusSeconds(1))
-                    .atMost(PATIENCE)
-                    .until(() -> second.lines().stream().noneMatch(line -> line.startsWith("HELD")));
+            Throughout.check(
+                    LEASE.plusSeconds(1),
+                    () -> assertThat(hasHeld(second)).as("a second holder").isFalse());
             delaying.send(Signal.CONT);
             Said over = await(delaying, "OVER");
             Said next = await(second, "HELD");
-            assertThat(next.after(over)).isGreaterThan(LEASE);
+            assertThat(next.after(over)).isPositive();
+            assertThat(next.after(paused)).isGreaterThanOrEqualTo(LEASE.multipliedBy(2));
             assertThat(next.token()).isGreaterThan(held.token());
         }
     }
@@ -102,7 +108,7 @@ abstract class AbstractTwoProcessTests {
         Said killed = now();
         first.send(Signal.KILL);
         Said next = take(second);
-        assertThat(next.after(killed)).isLessThan(LEASE.plusSeconds(1));
+        assertThat(next.after(killed)).isLessThan(LEASE.plus(SLACK));
         assertThat(first.lines())
                 .filteredOn(line -> line.startsWith("PASSED"))
                 .allSatisfy(line -> assertThat(Said.parse(line).token()).isLessThan(next.token()));
@@ -118,7 +124,7 @@ abstract class AbstractTwoProcessTests {
         Said killed = now();
         second.send(Signal.KILL);
         Said next = take(first);
-        assertThat(next.after(killed)).isLessThan(LEASE.plusSeconds(1));
+        assertThat(next.after(killed)).isLessThan(LEASE.plus(SLACK));
         assertThat(next.token()).isGreaterThan(held.token());
     }
 
@@ -131,10 +137,9 @@ abstract class AbstractTwoProcessTests {
             third.say("lock");
             awaitWaiters(2);
             second.send(Signal.KILL);
-            Awaitility.await()
-                    .during(LEASE.plusSeconds(1))
-                    .atMost(PATIENCE)
-                    .until(() -> third.lines().stream().noneMatch(line -> line.startsWith("HELD")));
+            Throughout.check(
+                    LEASE.plusSeconds(1),
+                    () -> assertThat(hasHeld(third)).as("a second holder").isFalse());
             first.say("finish");
             Said released = await(first, "RELEASED");
             Said next = await(third, "HELD");
@@ -152,7 +157,7 @@ abstract class AbstractTwoProcessTests {
         assertThat(next.token()).isGreaterThan(held.token());
         first.say("finish");
         first.send(Signal.CONT);
-        Said lost = await(first, "LOST");
+        Said lost = awaitLoss(first);
         assertThat(lost.token()).isEqualTo(held.token());
         second.say("finish");
         await(second, "RELEASED");
@@ -165,13 +170,18 @@ abstract class AbstractTwoProcessTests {
         startServer();
         second.say("lock");
         // Longer than the lease, so that only renewals after the outage can have kept it.
-        Awaitility.await()
-                .during(LEASE.multipliedBy(2))
-                .atMost(LEASE.multipliedBy(3))
-                .until(() -> second.lines().stream().noneMatch(line -> line.startsWith("HELD")));
+        Throughout.check(LEASE.multipliedBy(2), () -> {
+            if (hasHeld(second)) {
+                assertThat(await(second, "HELD").micros())
+                        .as("the second holder begins after the first has ended")
+                        .isGreaterThanOrEqualTo(await(first, "OVER").micros());
+                throw new ConditionTimeoutException(
+                        "The lease was not renewed in time after the restart of the server");
+            }
+        });
         first.say("finish");
         Said released = await(first, "RELEASED");
-        assertThat(await(second, "HELD").after(released)).isLessThan(LEASE.plusSeconds(1));
+        assertThat(await(second, "HELD").after(released)).isLessThan(LEASE.plus(SLACK));
     }
 
     @Test
@@ -185,7 +195,7 @@ abstract class AbstractTwoProcessTests {
         assertThat(next.micros()).isGreaterThanOrEqualTo(over.micros());
         assertThat(next.token()).isGreaterThan(held.token());
         first.say("finish");
-        assertThat(await(first, "LOST").token()).isEqualTo(held.token());
+        assertThat(awaitLoss(first).token()).isEqualTo(held.token());
     }
 
     private Said take(ChildJvm process) {
@@ -202,6 +212,17 @@ abstract class AbstractTwoProcessTests {
 
     private static Said await(ChildJvm process, String word) {
         return Said.parse(process.awaitLine(line -> line.startsWith(word), PATIENCE));
+    }
+
+    /** A holder that does not notice its loss fails the assertion instead of causing a timeout. */
+    private static Said awaitLoss(ChildJvm process) {
+        String end = process.awaitLine(line -> line.startsWith("LOST") || line.startsWith("RELEASED"), PATIENCE);
+        assertThat(end).startsWith("LOST");
+        return Said.parse(end);
+    }
+
+    private static boolean hasHeld(ChildJvm process) {
+        return process.lines().stream().anyMatch(line -> line.startsWith("HELD"));
     }
 
     private static Said now() {

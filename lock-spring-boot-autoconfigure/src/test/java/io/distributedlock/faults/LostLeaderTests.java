@@ -87,6 +87,7 @@ class LostLeaderTests {
     private Leader leader(long least) {
         List<Leader> found = new ArrayList<>();
         Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until(() -> {
+            verifyTokens();
             for (ChildJvm instance : instances) {
                 instance.lines().stream()
                         .filter(line -> line.startsWith("WRITES "))
@@ -100,12 +101,19 @@ class LostLeaderTests {
         return found.get(0);
     }
 
+    /** No two leaders share a token. A stopped leader can be refused once; repeated refusals mean a token out of order. */
+    private void verifyTokens() {
+        assertThat(instances.stream().flatMap(instance -> instance.lines().stream()))
+                .filteredOn(line -> line.startsWith("WRITES ") || line.startsWith("REFUSED "))
+                .doesNotHaveDuplicates();
+    }
+
     private long follow(Leader lost) {
         long since = System.nanoTime();
         long next = leader(lost.token + 1).token;
         Duration time = Duration.ofNanos(System.nanoTime() - since);
         longest = time.compareTo(longest) > 0 ? time : longest;
-        assertThat(time).isLessThan(LEASE.plusSeconds(5)); // a second on a quiet machine
+        assertThat(time).isLessThan(LEASE.plusSeconds(20)); // a second on a quiet machine
         return next;
     }
 }

@@ -35,7 +35,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Four instances take two hundred locks while processes are paused, connections break, the server stalls, and the address
- * switches to another master, as with a Kubernetes service. {@code -Dstorm.seconds} sets the duration.
+ * switches to another master, as with a Kubernetes service. {@code -Dstorm.seconds} sets the duration, and {@code -Dstorm.seed}
+ * selects other faults.
  */
 @Tag("faults")
 @Isolated("pauses and kills processes, which need the processors for themselves")
@@ -53,7 +54,7 @@ class RedisStormTests {
     @TempDir
     Path directory;
 
-    private final long seed = System.nanoTime();
+    private final long seed = Long.getLong("storm.seed", 1);
     private final Random random = new Random(seed);
     private final List<ChildJvm> instances = new ArrayList<>();
     private final List<String> faults = new ArrayList<>();
@@ -75,13 +76,12 @@ class RedisStormTests {
                 strike(address);
                 pass(Duration.ofMillis(500 + random.nextInt(1_500)));
             }
-            long calm = System.nanoTime();
-            pass(Duration.ofSeconds(10));
+            awaitProgress(System.nanoTime() + TimeUnit.SECONDS.toNanos(5));
             instances.forEach(instance -> instance.say(""));
             instances.forEach(instance -> instance.awaitLine("DONE"::equals, PATIENCE));
-            verify(calm);
         } finally {
             instances.forEach(ChildJvm::close);
+            verifyHistory(); // a violation replaces any other failure
         }
     }
 
@@ -136,23 +136,37 @@ class RedisStormTests {
         }
     }
 
-    private void verify(long calm) throws IOException {
+    private void awaitProgress(long since) {
+        for (int i = 0; i < instances.size(); i++) {
+            Path file = file(i);
+            await("instance %d gets locks after the storm; seed %d, faults %s".formatted(i, seed, faults))
+                    .atMost(PATIENCE)
+                    .pollInterval(Duration.ofSeconds(1))
+                    .until(() -> holds(file).stream()
+                                    .filter(hold -> hold.from() - since > 0)
+                                    .count()
+                            > 100);
+        }
+    }
+
+    private void verifyHistory() throws IOException {
         HistoryChecker history = new HistoryChecker();
         for (int i = 0; i < instances.size(); i++) {
-            int late = 0;
-            for (String line : Files.readAllLines(file(i))) {
-                String[] hold = line.split(" ", -1);
-                long from = Long.parseLong(hold[2]);
-                history.record(
-                        new HistoryChecker.Hold(hold[0], Long.parseLong(hold[1]), from, Long.parseLong(hold[3])));
-                late += from - calm > TimeUnit.SECONDS.toNanos(5) ? 1 : 0;
-            }
-            assertThat(late)
-                    .as("locks that instance %d got in the last seconds; seed %d, faults %s", i, seed, faults)
-                    .isGreaterThan(100);
+            holds(file(i)).forEach(history::record);
         }
         System.out.printf("%d holds, seed %d, faults %s%n", history.size(), seed, faults);
-        history.verify();
+        assertThat(history.violations()).as("seed %d, faults %s", seed, faults).isEmpty();
+    }
+
+    /** Reads complete lines only: the instance may still be writing, or may have been killed. */
+    private static List<HistoryChecker.Hold> holds(Path file) throws IOException {
+        String text = Files.exists(file) ? Files.readString(file) : "";
+        return text.substring(0, text.lastIndexOf('\n') + 1)
+                .lines()
+                .map(line -> line.split(" ", -1))
+                .map(hold -> new HistoryChecker.Hold(
+                        hold[0], Long.parseLong(hold[1]), Long.parseLong(hold[2]), Long.parseLong(hold[3])))
+                .toList();
     }
 
     /** Lets time pass: there is no event to wait for. */

@@ -37,9 +37,11 @@ class RolledOutJobTests {
             released.awaitLine("READY"::equals, PATIENCE);
             current.awaitLine("READY"::equals, PATIENCE);
 
-            await().atMost(PATIENCE).until(() -> runs(released, current).size() >= 6);
-
-            assertThat(runs(released, current)).doesNotHaveDuplicates();
+            await().atMost(PATIENCE).until(() -> {
+                List<String> runs = runs(released, current);
+                assertThat(runs).doesNotHaveDuplicates();
+                return runs.size() >= 6;
+            });
         }
     }
 

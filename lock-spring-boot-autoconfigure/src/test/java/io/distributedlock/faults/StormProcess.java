@@ -35,7 +35,7 @@ final class StormProcess {
         RedisLockBackend backend = RedisLockBackend.builder(RedisURI.create(arguments[0]))
                 .namespace("storm")
                 .build();
-        try (PrintWriter holds = new PrintWriter(Files.newBufferedWriter(Path.of(arguments[1])));
+        try (PrintWriter holds = new PrintWriter(Files.newBufferedWriter(Path.of(arguments[1])), true);
                 LockEngine locks = LockEngine.builder(backend)
                         .leaseTime(LEASE)
                         .waitTime(Duration.ofSeconds(2))

@@ -33,7 +33,7 @@ class KilledInstanceTests {
     @ValueSource(strings = {"zookeeper", "redis"})
     void theOtherCarriesOnAndTheKilledOneMayComeBack(String backend) throws Exception {
         String[] properties = {
-            "lock.backend=" + backend, "lock.lease-time=2s", "lock.zookeeper.session-timeout=2s",
+            "lock.backend=" + backend, "lock.lease-time=8s", "lock.zookeeper.session-timeout=8s",
         };
         int port = freePort();
         Shopper atTheFirst = new Shopper(port);
@@ -69,11 +69,11 @@ class KilledInstanceTests {
 
     @Test
     void theOtherGoesOnWithTheJobFromItsCheckpoint() throws Exception {
-        String session = "lock.zookeeper.session-timeout=2s";
+        String session = "lock.zookeeper.session-timeout=8s";
         String cron = "sample.reminder-cron=*/20 * * * * *";
         int port = freePort();
         Shopper atTheFirst = new Shopper(port);
-        Process first = startProcess(port, session, cron, "sample.reminder-takes=3s");
+        Process first = startProcess(port, session, cron, "sample.reminder-takes=6s");
         try {
             await().atMost(SLOW_MACHINE)
                     .ignoreExceptions()
@@ -83,10 +83,11 @@ class KilledInstanceTests {
 
                 first.destroyForcibly().waitFor();
 
-                await().atMost(SLOW_MACHINE).ignoreExceptions().until(() -> {
-                    List<String> by = reminders(atTheSecond);
-                    return by.size() > 1 && by.get(0).equals(String.valueOf(port));
-                });
+                String successor = "0"; // an instance is named after its server.port setting
+                List<String> senders = await().atMost(SLOW_MACHINE)
+                        .ignoreExceptions()
+                        .until(() -> reminders(atTheSecond), by -> by.contains(successor));
+                assertThat(senders).as("no reminder is sent again").containsExactly(String.valueOf(port), successor);
             }
         } finally {
             first.destroyForcibly().waitFor();

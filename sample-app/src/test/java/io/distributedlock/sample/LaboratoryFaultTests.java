@@ -68,8 +68,15 @@ class LaboratoryFaultTests {
 
         JsonNode stalled = visitor.await(now, "instance", event -> is(event, "stalled"));
         String instance = stalled.get("instance").asString();
+        JsonNode newer = visitor.await(
+                stalled.get("at").asLong(),
+                "write",
+                event -> !event.get("instance").asString().equals(instance));
         JsonNode refused = visitor.await(
-                now, "write", event -> event.get("outcome").asString().equals("refused"));
+                newer.get("at").asLong(),
+                "write",
+                event -> event.get("token").asInt() < newer.get("token").asInt());
+        assertThat(refused.get("outcome").asString()).as("a stale write").isEqualTo("refused");
         assertThat(refused.get("instance").asString()).isEqualTo(instance);
         assertThat(refused.get("token").asInt()).isLessThan(refused.get("seen").asInt());
         assertThat(visitor.await(now, "lost", event -> true).get("holder")).isEqualTo(refused.get("holder"));

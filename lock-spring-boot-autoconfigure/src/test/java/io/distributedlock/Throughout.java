@@ -1,0 +1,24 @@
+package io.distributedlock;
+
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+
+/**
+ * Checks that an assertion holds for a period. Awaitility's {@code during} starts over when its condition breaks and reports a
+ * timeout at most, so it can hide a safety violation.
+ */
+public final class Throughout {
+
+    private Throughout() {}
+
+    /** Polls the assertion until the period is over, and fails with its first error. */
+    public static void check(Duration period, Runnable assertion) {
+        long start = System.nanoTime();
+        await().atMost(period.plusMinutes(1)).until(() -> {
+            boolean isOver = System.nanoTime() - start >= period.toNanos();
+            assertion.run();
+            return isOver;
+        });
+    }
+}
