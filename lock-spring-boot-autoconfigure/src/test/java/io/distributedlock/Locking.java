@@ -2,6 +2,7 @@ package io.distributedlock;
 
 import io.distributedlock.autoconfigure.InMemoryLockAutoConfiguration;
 import io.distributedlock.autoconfigure.LockAutoConfiguration;
+import io.distributedlock.engine.LockEngine;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -43,6 +44,11 @@ public final class Locking {
     /** Takes a lock for another holder, until the lease is closed. */
     public static Lease anotherHolderOf(String name, LockManager locks) {
         return locks.acquireAsync(LockRequest.of(name)).join();
+    }
+
+    /** Takes a lock away from its holder at once. Unlike a short maxHoldTime, this cannot happen too early on a slow machine. */
+    public static void lose(String name, LockManager locks) {
+        ((LockEngine) locks).forceRelease(name);
     }
 
     /** Whether the lock could be acquired without waiting. */

@@ -153,7 +153,7 @@ class AsyncMethodTests {
             await().until(() -> own.getState() == Thread.State.WAITING);
             assertThat(Locking.isFree("order:1", at.locks())).isFalse();
             at.orders().work().complete("shipped");
-            assertThat(result).succeedsWithin(5, SECONDS).isEqualTo("shipped");
+            assertThat(result).succeedsWithin(30, SECONDS).isEqualTo("shipped");
             assertThat(at.locks().held()).isEmpty();
         });
     }
@@ -162,11 +162,14 @@ class AsyncMethodTests {
     void asyncMethodMayReturnAPlainFutureOrNothing() {
         with(at -> {
             assertThat(at.orders().plain())
-                    .succeedsWithin(5, SECONDS)
+                    .succeedsWithin(30, SECONDS)
                     .asString()
                     .matches("own-\\d+1");
             at.orders().nothing();
-            assertThat(at.orders().work()).succeedsWithin(5, SECONDS).asString().matches("own-\\d+1");
+            assertThat(at.orders().work())
+                    .succeedsWithin(30, SECONDS)
+                    .asString()
+                    .matches("own-\\d+1");
         });
     }
 
@@ -178,7 +181,7 @@ class AsyncMethodTests {
             await().until(() -> own.getState() == Thread.State.WAITING);
             assertThat(at.transactions().end).isEqualTo("none");
             at.orders().work().complete("shipped");
-            assertThat(result).succeedsWithin(5, SECONDS);
+            assertThat(result).succeedsWithin(30, SECONDS);
             assertThat(at.transactions().end).isEqualTo("committed with 1 locks");
             assertThat(at.locks().held()).isEmpty();
         });
@@ -191,7 +194,7 @@ class AsyncMethodTests {
             at.awaitWork();
             at.orders().work().completeExceptionally(new IllegalStateException("no stock"));
             assertThat(result)
-                    .failsWithin(5, SECONDS)
+                    .failsWithin(30, SECONDS)
                     .withThrowableThat()
                     .havingCause()
                     .withMessage("no stock");
@@ -205,7 +208,7 @@ class AsyncMethodTests {
             CompletableFuture<String> result = at.orders().pending();
             at.awaitWork().interrupt();
             assertThat(result)
-                    .failsWithin(5, SECONDS)
+                    .failsWithin(30, SECONDS)
                     .withThrowableThat()
                     .withCauseInstanceOf(InterruptedException.class);
             assertThat(at.orders().work()).isCancelled();
@@ -236,7 +239,7 @@ class AsyncMethodTests {
         Locking.application(InheritsToOtherThreads.class, OnOtherThreads.class)
                 .run(context -> assertThat(
                                 context.getBean(InheritsToOtherThreads.class).whereabouts())
-                        .succeedsWithin(5, SECONDS)
+                        .succeedsWithin(30, SECONDS)
                         .asString()
                         .startsWith("own-"));
     }

@@ -152,7 +152,7 @@ class CallerContextTests {
     @ParameterizedTest
     @MethodSource("calls")
     void lockedMethodSeesTheSameContextAsAnUnlockedOne(Function<Work, Mono<List<Context>>> call) {
-        Locking.application(Work.class).withPropertyValues("lock.wait-time=5s").run(application -> {
+        Locking.application(Work.class).withPropertyValues("lock.wait-time=30s").run(application -> {
             Work locked = application.getBean(Work.class);
             Context caller = Context.of("it");
             Context subscriber = Context.of("fr");
@@ -168,7 +168,7 @@ class CallerContextTests {
 
     @Test
     void contextIsNotLeftToTheNextCaller() {
-        Locking.application(Work.class).withPropertyValues("lock.wait-time=5s").run(application -> {
+        Locking.application(Work.class).withPropertyValues("lock.wait-time=30s").run(application -> {
             Work work = application.getBean(Work.class);
             for (String name : List.of("it", "fr")) {
                 Context caller = Context.of(name);

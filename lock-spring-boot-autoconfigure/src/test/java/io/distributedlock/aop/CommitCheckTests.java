@@ -129,22 +129,22 @@ class CommitCheckTests {
         }
 
         @Transactional
-        @DistributedLock(name = "stock", maxHoldTime = SHORT)
+        @DistributedLock(name = "stock")
         public String loseAfterTheCommit() {
             write();
             TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                 @Override
                 public void afterCompletion(int status) {
-                    lose();
+                    Locking.lose("stock", locks);
                 }
             });
             return "done";
         }
 
-        @DistributedLock(name = "stock", maxHoldTime = SHORT)
+        @DistributedLock(name = "stock")
         public void loseAfterACommitThatWasNotAll() {
             new TransactionTemplate(transactions).executeWithoutResult(status -> write());
-            lose();
+            Locking.lose("stock", locks);
         }
 
         private void loseBeforeTheCommitOf(Runnable work) {
@@ -311,7 +311,7 @@ class CommitCheckTests {
     }
 
     private static void awaitLoss(Lease lease) {
-        await().atMost(Duration.ofSeconds(10))
+        await().atMost(Duration.ofSeconds(30))
                 .pollInSameThread()
                 .pollInterval(Duration.ofMillis(10))
                 .until(() -> !lease.isHeld());
@@ -351,7 +351,7 @@ class CommitCheckTests {
         run((context, stock) -> {
             assertThat(stock.loseAfterTheCommit()).isEqualTo("done");
             assertThat(sold(context)).isOne();
-            assertThat(context.getBean(Losses.class).afterCommit).containsExactly("stock MAX_HOLD_TIME");
+            assertThat(context.getBean(Losses.class).afterCommit).containsExactly("stock NOT_HELD");
             assertThat(output).contains("Stock.loseAfterTheCommit() had committed its transaction when lock 'stock'");
         });
     }

@@ -45,7 +45,8 @@ class CommittedFutureTests {
     static class Transactions extends NoTransactions {
 
         private final transient ObjectProvider<LockManager> locks;
-        private volatile boolean slow;
+        private volatile boolean losesTheLock;
+        private volatile boolean committed;
 
         Transactions(ObjectProvider<LockManager> locks) {
             this.locks = locks;
@@ -53,9 +54,10 @@ class CommittedFutureTests {
 
         @Override
         protected void doCommit(DefaultTransactionStatus status) {
-            if (slow) {
-                await().until(() -> locks.getObject().held().isEmpty());
+            if (losesTheLock) {
+                Locking.lose("order:1", locks.getObject());
             }
+            committed = true;
         }
     }
 
@@ -78,13 +80,13 @@ class CommittedFutureTests {
         }
 
         @Transactional
-        @DistributedLock(value = "order:1", maxHoldTime = "1s")
+        @DistributedLock("order:1")
         public CompletableFuture<String> done() {
             return CompletableFuture.completedFuture("sold");
         }
 
         @Transactional
-        @DistributedLock(value = "order:1", maxHoldTime = "1s")
+        @DistributedLock("order:1")
         public CompletableFuture<String> pending() {
             return work;
         }
@@ -104,8 +106,8 @@ class CommittedFutureTests {
     @Test
     void lossAfterTheCommitIsReportedAndNotThrown() {
         with(at -> {
-            at.transactions().slow = true;
-            assertThat(at.orders().done()).succeedsWithin(5, SECONDS).isEqualTo("sold");
+            at.transactions().losesTheLock = true;
+            assertThat(at.orders().done()).succeedsWithin(30, SECONDS).isEqualTo("sold");
             assertThat(at.listener().lostAfterCommit).hasValue(1);
         });
     }
@@ -114,10 +116,13 @@ class CommittedFutureTests {
     void lossIsThrownIfWorkContinuedAfterTheCommit() {
         with(at -> {
             CompletableFuture<String> result = at.orders().pending();
-            await().until(() -> at.locks().held().size() == 1);
-            await().until(() -> at.locks().held().isEmpty());
+            await().until(() -> at.transactions().committed);
+            Locking.lose("order:1", at.locks());
             at.orders().work().complete("sold");
-            assertThat(result).failsWithin(5, SECONDS).withThrowableThat().withCauseInstanceOf(LockLostException.class);
+            assertThat(result)
+                    .failsWithin(30, SECONDS)
+                    .withThrowableThat()
+                    .withCauseInstanceOf(LockLostException.class);
             assertThat(at.listener().lostAfterCommit).hasValue(0);
         });
     }

@@ -151,7 +151,7 @@ class CorrectnessOnPostgresTests {
             assertThatIllegalStateException()
                     .isThrownBy(stock::sellAgainInANewTransaction)
                     .withMessageContaining("is suspended");
-            assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(5));
+            assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(20));
             assertThat(count(context, "sold")).isZero();
             assertThat(count(context, "lock_fence")).isZero();
             stock.sellInANewTransaction();

@@ -3,7 +3,6 @@ package io.distributedlock.aop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
-import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.Lease;
 import io.distributedlock.LockListener;
@@ -17,7 +16,6 @@ import io.distributedlock.annotation.Guarantee;
 import io.distributedlock.autoconfigure.FencingJdbcAutoConfiguration;
 import io.distributedlock.fencing.Fence;
 import io.distributedlock.fencing.StaleTokenException;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
@@ -88,14 +86,13 @@ class CorrectnessTests {
         }
 
         @Transactional
-        @DistributedLock(name = "stock", guarantee = Guarantee.CORRECTNESS, maxHoldTime = "100ms")
+        @DistributedLock(name = "stock", guarantee = Guarantee.CORRECTNESS)
         public String loseAfterTheCommit() {
             jdbc.update("insert into sold values (1)");
-            Lease lease = locks.current("stock").orElseThrow();
             TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                 @Override
                 public void afterCompletion(int status) {
-                    await().atMost(Duration.ofSeconds(20)).until(() -> !lease.isHeld());
+                    Locking.lose("stock", locks);
                 }
             });
             return "taken";
@@ -271,7 +268,7 @@ class CorrectnessTests {
         run((context, stock) -> {
             assertThat(stock.loseAfterTheCommit()).isEqualTo("taken");
             assertThat(sold(context)).hasSize(1);
-            assertThat(context.getBean(Losses.class).afterCommit).containsExactly("stock MAX_HOLD_TIME");
+            assertThat(context.getBean(Losses.class).afterCommit).containsExactly("stock NOT_HELD");
         });
     }
 

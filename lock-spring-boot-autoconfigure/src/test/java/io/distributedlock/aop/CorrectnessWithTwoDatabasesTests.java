@@ -3,7 +3,6 @@ package io.distributedlock.aop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
-import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.Lease;
 import io.distributedlock.LockLostException;
@@ -13,7 +12,6 @@ import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.Guarantee;
 import io.distributedlock.autoconfigure.FencingJdbcAutoConfiguration;
-import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
@@ -185,13 +183,13 @@ class CorrectnessWithTwoDatabasesTests {
             JdbcTemplate archive = new JdbcTemplate(context.getBean("archive", DataSource.class));
             archive.execute("create table sold (id bigint)");
             transaction(context, "shopTransactions").executeWithoutResult(around -> {
-                try (Lease lease = context.getBean(LockManager.class)
-                        .acquire(LockRequest.of("stock").maxHoldTime(Duration.ofMillis(100)))) {
+                LockManager locks = context.getBean(LockManager.class);
+                try (Lease lease = locks.acquire(LockRequest.of("stock"))) {
                     assertThatExceptionOfType(LockLostException.class)
                             .isThrownBy(() -> transaction(context, "archiveTransactions")
                                     .executeWithoutResult(own -> {
                                         archive.update("insert into sold values (1)");
-                                        await().until(() -> !lease.isHeld());
+                                        Locking.lose("stock", locks);
                                     }));
                     lease.release();
                 }

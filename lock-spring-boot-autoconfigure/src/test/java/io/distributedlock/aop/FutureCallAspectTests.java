@@ -64,9 +64,9 @@ class FutureCallAspectTests {
     void aspectWithoutAnOrderRunsAroundAsynchronousMethods() {
         Locking.application(Orders.class, Aspects.class).run(context -> {
             Orders orders = context.getBean(Orders.class);
-            assertThat(orders.future()).succeedsWithin(5, SECONDS).isEqualTo("shipped");
-            assertThat(orders.mono().block(Duration.ofSeconds(5))).isEqualTo("shipped");
-            assertThat(orders.flux().blockLast(Duration.ofSeconds(5))).isEqualTo("shipped");
+            assertThat(orders.future()).succeedsWithin(30, SECONDS).isEqualTo("shipped");
+            assertThat(orders.mono().block(Duration.ofSeconds(30))).isEqualTo("shipped");
+            assertThat(orders.flux().blockLast(Duration.ofSeconds(30))).isEqualTo("shipped");
             assertThat(context.getBean(Counting.class).calls).hasValue(3);
             assertThat(context.getBean(LockManager.class).held()).isEmpty();
         });

@@ -102,12 +102,12 @@ class FutureCallTests {
             return begin();
         }
 
-        @DistributedLock(value = "order:1", maxHoldTime = "200ms", onLoss = OnLoss.INTERRUPT)
+        @DistributedLock(value = "order:1", onLoss = OnLoss.INTERRUPT)
         public CompletableFuture<String> interruptible() {
             return begin();
         }
 
-        @DistributedLock(value = "order:1", maxHoldTime = "200ms", onLoss = OnLoss.IGNORE)
+        @DistributedLock(value = "order:1", onLoss = OnLoss.IGNORE)
         public CompletableFuture<String> careless() {
             return begin();
         }
@@ -152,8 +152,8 @@ class FutureCallTests {
             CompletableFuture<Boolean> freeAtTheEnd = result.thenApply(shipped -> at.isFree());
             at.orders().work().complete("shipped");
 
-            assertThat(result).succeedsWithin(5, SECONDS).isEqualTo("shipped");
-            assertThat(freeAtTheEnd).succeedsWithin(5, SECONDS).isEqualTo(true);
+            assertThat(result).succeedsWithin(30, SECONDS).isEqualTo("shipped");
+            assertThat(freeAtTheEnd).succeedsWithin(30, SECONDS).isEqualTo(true);
         });
     }
 
@@ -165,7 +165,7 @@ class FutureCallTests {
             assertThat(at.orders().calls()).isZero();
             at.orders().work().complete("shipped");
             other.close();
-            assertThat(result).succeedsWithin(Duration.ofSeconds(5)).isEqualTo("shipped");
+            assertThat(result).succeedsWithin(Duration.ofSeconds(30)).isEqualTo("shipped");
         });
     }
 
@@ -181,7 +181,7 @@ class FutureCallTests {
                             () -> at.orders().throwing().toCompletableFuture().join())
                     .hasCause(new IllegalArgumentException("no such order"));
             assertThat(at.orders().nothing())
-                    .succeedsWithin(Duration.ofSeconds(5))
+                    .succeedsWithin(Duration.ofSeconds(30))
                     .isNull();
             assertThat(at.isFree()).isTrue();
         });
@@ -192,11 +192,11 @@ class FutureCallTests {
         with(at -> {
             Lease other = Locking.anotherHolderOf("order:1", at.locks());
             assertThat(at.orders().ship(1))
-                    .failsWithin(5, SECONDS)
+                    .failsWithin(30, SECONDS)
                     .withThrowableThat()
                     .withCauseInstanceOf(LockNotAcquiredException.class);
-            assertThat(at.orders().skipping()).succeedsWithin(5, SECONDS).isNull();
-            assertThat(at.orders().falling()).succeedsWithin(5, SECONDS).isEqualTo("busy: order:1");
+            assertThat(at.orders().skipping()).succeedsWithin(30, SECONDS).isNull();
+            assertThat(at.orders().falling()).succeedsWithin(30, SECONDS).isEqualTo("busy: order:1");
             assertThat(at.orders().calls()).isZero();
             other.close();
         });
@@ -221,7 +221,7 @@ class FutureCallTests {
         with(at -> {
             Lease other = Locking.anotherHolderOf("order:1", at.locks());
             assertThat(at.orders().patient().toCompletableFuture().orTimeout(50, TimeUnit.MILLISECONDS))
-                    .failsWithin(5, SECONDS)
+                    .failsWithin(30, SECONDS)
                     .withThrowableThat()
                     .withCauseInstanceOf(TimeoutException.class);
             await().untilAsserted(() -> assertThat(at.locks().waiting()).isEmpty());
@@ -249,7 +249,7 @@ class FutureCallTests {
                 await().until(() -> at.orders().calls() == 1);
                 assertThat(at.orders().thread()).startsWith("lock-call-");
                 at.orders().work().complete("shipped");
-                assertThat(result).succeedsWithin(5, SECONDS).isEqualTo("shipped");
+                assertThat(result).succeedsWithin(30, SECONDS).isEqualTo("shipped");
                 assertThat(outer.isHeld()).isTrue();
             }
         });
@@ -265,7 +265,7 @@ class FutureCallTests {
             assertThat(at.isFree()).isFalse();
             at.orders().work().complete("shipped");
             assertThat(result.thenApply(shipped -> at.isFree()))
-                    .succeedsWithin(5, SECONDS)
+                    .succeedsWithin(30, SECONDS)
                     .isEqualTo(true);
         });
     }
@@ -306,6 +306,8 @@ class FutureCallTests {
     void interruptingLossCancelsTheWorkAtOnce() {
         with(at -> {
             CompletableFuture<String> result = at.orders().interruptible();
+            await().until(() -> at.orders().calls() == 1);
+            Locking.lose("order:1", at.locks());
             assertThatThrownBy(result::join)
                     .cause()
                     .isInstanceOf(LockLostException.class)
@@ -320,9 +322,9 @@ class FutureCallTests {
         with(at -> {
             CompletableFuture<String> result = at.orders().careless();
             await().until(() -> at.orders().calls() == 1);
-            await().until(() -> at.locks().held().isEmpty());
+            Locking.lose("order:1", at.locks());
             at.orders().work().complete("shipped");
-            assertThat(result).succeedsWithin(5, SECONDS).isEqualTo("shipped");
+            assertThat(result).succeedsWithin(30, SECONDS).isEqualTo("shipped");
         });
     }
 

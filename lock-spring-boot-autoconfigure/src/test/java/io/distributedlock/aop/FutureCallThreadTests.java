@@ -62,8 +62,9 @@ class FutureCallThreadTests {
                     Thread.currentThread().getName() + (inTransaction ? " in a transaction" : ""));
         }
 
-        @DistributedLock(value = "order:1", maxHoldTime = "200ms", onLoss = OnLoss.INTERRUPT)
+        @DistributedLock(value = "order:1", onLoss = OnLoss.INTERRUPT)
         public CompletableFuture<String> blocking() throws InterruptedException {
+            calls.incrementAndGet();
             new CountDownLatch(1).await();
             return CompletableFuture.completedFuture("never");
         }
@@ -145,8 +146,10 @@ class FutureCallThreadTests {
     void blockingMethodIsInterruptedWhenTheLockIsLost() {
         with(at -> {
             CompletableFuture<String> result = at.orders().blocking();
+            await().until(() -> at.orders().calls() == 1);
+            Locking.lose("order:1", at.locks());
             assertThat(result)
-                    .failsWithin(5, SECONDS)
+                    .failsWithin(30, SECONDS)
                     .withThrowableThat()
                     .havingCause()
                     .isInstanceOf(LockLostException.class)
@@ -165,7 +168,7 @@ class FutureCallThreadTests {
                     IntStream.range(0, MANY).mapToObj(at.orders()::joining).toArray(CompletableFuture[]::new);
             await().until(() -> at.locks().waiting().size() == MANY);
             others.forEach(Lease::close);
-            assertThat(CompletableFuture.allOf(results)).succeedsWithin(10, SECONDS);
+            assertThat(CompletableFuture.allOf(results)).succeedsWithin(30, SECONDS);
         });
     }
 
@@ -173,7 +176,7 @@ class FutureCallThreadTests {
     void lockIsReleasedAfterAMinimalStage() {
         with(at -> {
             assertThat(at.orders().minimal().toCompletableFuture())
-                    .succeedsWithin(5, SECONDS)
+                    .succeedsWithin(30, SECONDS)
                     .isEqualTo("shipped");
             assertThat(at.locks().held()).isEmpty();
         });
@@ -187,7 +190,7 @@ class FutureCallThreadTests {
                 },
                 () -> with(at -> {
                     CompletableFuture<String> result = at.orders().ship();
-                    assertThatThrownBy(() -> result.get(5, SECONDS)).hasRootCauseMessage("no trace");
+                    assertThatThrownBy(() -> result.get(30, SECONDS)).hasRootCauseMessage("no trace");
                     at.awaitFree();
                     assertThat(at.orders().calls()).isZero();
                 }));
@@ -201,7 +204,7 @@ class FutureCallThreadTests {
                 () -> {
                     granted.countDown();
                     try {
-                        assertThat(completed.await(5, SECONDS)).isTrue();
+                        assertThat(completed.await(30, SECONDS)).isTrue();
                     } catch (InterruptedException e) {
                         throw new IllegalStateException(e);
                     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.Lease;
 import io.distributedlock.LeaseInfo;
@@ -18,7 +17,6 @@ import io.distributedlock.Locking.Witness;
 import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.OnContention;
 import io.distributedlock.annotation.OnLoss;
-import io.distributedlock.spi.LockBackend;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,7 +26,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
-import org.springframework.beans.factory.annotation.Autowired;
 
 class LockInterceptorTests {
 
@@ -216,10 +213,7 @@ class LockInterceptorTests {
 
     static class Losing extends Witness {
 
-        @Autowired
-        LockBackend backend;
-
-        @DistributedLock(name = "a", leaseTime = "300ms")
+        @DistributedLock(name = "a")
         public String losing(boolean fail) {
             lose();
             if (fail) {
@@ -228,16 +222,14 @@ class LockInterceptorTests {
             return "done";
         }
 
-        @DistributedLock(name = "a", leaseTime = "300ms", onLoss = OnLoss.IGNORE)
+        @DistributedLock(name = "a", onLoss = OnLoss.IGNORE)
         public String ignoring() {
             lose();
             return "done";
         }
 
         private void lose() {
-            Lease lease = locks.getObject().current("a").orElseThrow();
-            backend.forceRelease("a").join();
-            await().atMost(Duration.ofSeconds(20)).until(() -> !lease.isHeld());
+            Locking.lose("a", locks.getObject());
         }
     }
 

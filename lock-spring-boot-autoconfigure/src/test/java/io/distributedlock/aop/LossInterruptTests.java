@@ -132,11 +132,12 @@ class LossInterruptTests {
     @Test
     void codeAfterTheMethodIsNotInterrupted() {
         run((context, work) -> {
-            try (Lease outer = context.getBean(LockManager.class)
-                    .acquire(LockRequest.of("work").maxHoldTime(Duration.ofMillis(300)))) {
+            LockManager locks = context.getBean(LockManager.class);
+            try (Lease outer = locks.acquire(LockRequest.of("work"))) {
                 work.doNothing();
                 CountDownLatch heard = new CountDownLatch(1);
                 outer.lost().thenRun(heard::countDown);
+                Locking.lose("work", locks);
                 await().atMost(PATIENCE).until(() -> heard.getCount() == 0);
             }
         });

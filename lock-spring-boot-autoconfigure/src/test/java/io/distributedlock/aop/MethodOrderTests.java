@@ -11,6 +11,7 @@ import io.distributedlock.LockManager;
 import io.distributedlock.LockRequest;
 import io.distributedlock.Locking;
 import io.distributedlock.ReleaseOutcome;
+import io.distributedlock.Throughout;
 import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.Guarantee;
 import io.distributedlock.fencing.Fence;
@@ -311,8 +312,9 @@ class MethodOrderTests {
             CompletableFuture<Void> first = CompletableFuture.runAsync(work::limited);
             CompletableFuture<Void> second = CompletableFuture.runAsync(work::limited);
             // The second call waits for the limit, not for the lock.
-            await().until(() -> locks.waiting().getOrDefault("a", 0) == 1);
-            await().during(Duration.ofMillis(200)).until(() -> locks.waiting().getOrDefault("a", 0) == 1);
+            await().until(() -> locks.waiting().containsKey("a"));
+            Throughout.check(
+                    Duration.ofMillis(200), () -> assertThat(locks.waiting()).containsEntry("a", 1));
             other.close();
             CompletableFuture.allOf(first, second).join();
         });

@@ -37,7 +37,7 @@ import reactor.test.StepVerifier;
 @Execution(ExecutionMode.CONCURRENT)
 class ReactiveCallTests {
 
-    private static final Duration SOON = Duration.ofSeconds(5);
+    private static final Duration SOON = Duration.ofSeconds(30);
 
     static class Orders {
 
@@ -134,18 +134,20 @@ class ReactiveCallTests {
             return one.asMono();
         }
 
-        @DistributedLock(value = "order:1", maxHoldTime = "2s") // enough for a first element on a busy machine
-        public Flux<String> boundedEvents() {
+        @DistributedLock("order:1")
+        public Flux<String> cancellableEvents() {
             called();
             return many.asFlux().doOnCancel(cancelled::incrementAndGet);
         }
 
-        @DistributedLock(value = "order:1", maxHoldTime = "200ms", onLoss = OnLoss.INTERRUPT)
+        @DistributedLock(value = "order:1", onLoss = OnLoss.INTERRUPT)
         public Flux<String> interruptible() {
-            return Flux.<String>never().doOnCancel(cancelled::incrementAndGet);
+            return Flux.<String>never()
+                    .doOnSubscribe(subscription -> calls.incrementAndGet())
+                    .doOnCancel(cancelled::incrementAndGet);
         }
 
-        @DistributedLock(value = "order:1", maxHoldTime = "200ms", onLoss = OnLoss.IGNORE)
+        @DistributedLock(value = "order:1", onLoss = OnLoss.IGNORE)
         public Flux<String> careless() {
             called();
             return many.asFlux();
@@ -177,6 +179,10 @@ class ReactiveCallTests {
 
         void awaitCalls(int calls) {
             await().until(() -> orders.calls() == calls);
+        }
+
+        void lose() {
+            Locking.lose("order:1", locks);
         }
 
         void awaitLoss() {
@@ -376,11 +382,11 @@ class ReactiveCallTests {
 
     @Test
     void fluxPassesOnNoElementAfterALoss() {
-        with(at -> StepVerifier.create(at.orders().boundedEvents())
+        with(at -> StepVerifier.create(at.orders().cancellableEvents())
                 .then(() -> at.awaitCalls(1))
                 .then(() -> at.orders().many().tryEmitNext("a"))
                 .expectNext("a")
-                .then(at::awaitLoss)
+                .then(at::lose)
                 .then(() -> at.orders().many().tryEmitNext("b"))
                 .expectError(LockLostException.class)
                 .verify(SOON));
@@ -390,6 +396,8 @@ class ReactiveCallTests {
     void interruptingLossEndsAFluxAtOnce() {
         with(at -> {
             StepVerifier.create(at.orders().interruptible())
+                    .then(() -> at.awaitCalls(1))
+                    .then(at::lose)
                     .expectErrorSatisfies(thrown -> assertThat(thrown)
                             .isInstanceOf(LockLostException.class)
                             .hasMessageContaining("was interrupted because of it"))
@@ -403,7 +411,7 @@ class ReactiveCallTests {
     void ignoredLossDoesNotFailTheStream() {
         with(at -> StepVerifier.create(at.orders().careless())
                 .then(() -> at.awaitCalls(1))
-                .then(at::awaitLoss)
+                .then(at::lose)
                 .then(() -> at.orders().many().tryEmitNext("b"))
                 .expectNext("b")
                 .then(() -> at.orders().many().tryEmitComplete())

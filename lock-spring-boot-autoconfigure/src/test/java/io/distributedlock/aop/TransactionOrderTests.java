@@ -3,9 +3,7 @@ package io.distributedlock.aop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.awaitility.Awaitility.await;
 
-import io.distributedlock.Lease;
 import io.distributedlock.LeaseInfo;
 import io.distributedlock.LockListener;
 import io.distributedlock.LockLostException;
@@ -17,7 +15,6 @@ import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.engine.LockEngine;
 import io.distributedlock.engine.LockEngineBuilder;
 import io.distributedlock.memory.InMemoryLockBackend;
-import io.distributedlock.spi.LockBackend;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +23,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
@@ -156,14 +152,9 @@ class TransactionOrderTests {
 
     static class Losing extends Witness {
 
-        @Autowired
-        LockBackend backend;
-
-        @DistributedLock(name = "a", leaseTime = "300ms")
+        @DistributedLock(name = "a")
         public void losing(boolean fail) {
-            Lease lease = locks.getObject().current("a").orElseThrow();
-            backend.forceRelease("a").join();
-            await().atMost(Duration.ofSeconds(20)).until(() -> !lease.isHeld());
+            Locking.lose("a", locks.getObject());
             if (fail) {
                 throw new IllegalStateException("business");
             }

@@ -9,6 +9,7 @@ import io.distributedlock.LockRequest;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -125,6 +126,7 @@ class BesidePoolTests {
     }
 
     @Test
+    @Tag("timing")
     void missingTableIsReportedWithTheSchemaOfThePool() {
         application
                 .withPropertyValues("spring.datasource.hikari.schema=SHOP", "lock.jdbc.initialize-schema=never")

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.distributedlock.LockManager;
 import io.distributedlock.LockRequest;
 import io.distributedlock.testserver.RedisServerExtension;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -15,6 +16,7 @@ import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.core.SpringProperties;
 
 /** Simulates a JVM with checkpoints, by a property of the whole JVM: no connection may be open at that moment. */
+@Tag("timing")
 @Isolated
 class CheckpointTests {
 

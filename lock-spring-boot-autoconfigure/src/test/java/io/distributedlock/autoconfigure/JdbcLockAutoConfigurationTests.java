@@ -9,6 +9,7 @@ import io.distributedlock.Lease;
 import io.distributedlock.LockManager;
 import io.distributedlock.LockRequest;
 import io.distributedlock.Locking;
+import io.distributedlock.Throughout;
 import io.distributedlock.annotation.LockClient;
 import io.distributedlock.spi.LockBackend;
 import io.r2dbc.spi.ConnectionFactories;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -97,19 +99,23 @@ class JdbcLockAutoConfigurationTests {
     }
 
     @Test
+    @Tag("timing")
     void callerThatHoldsTheWholePoolWaitsWhileTheHolderRenewsAndReleases() {
         application
-                .withPropertyValues("lock.wait-time=30s", "lock.lease-time=1s")
+                .withPropertyValues("lock.wait-time=60s", "lock.lease-time=8s")
                 .run(context -> context.getBean(TransactionTemplate.class).executeWithoutResult(transaction -> {
                     context.getBean(JdbcTemplate.class).execute("select 1");
                     Lease held = locks(context).acquireAsync(ORDER).join();
                     CompletableFuture<Lease> waiting = locks(context).acquireAsync(ORDER);
-                    await().during(Duration.ofSeconds(2)).until(() -> held.isHeld() && !waiting.isDone());
+                    Throughout.check(Duration.ofSeconds(10), () -> {
+                        assertThat(waiting).isNotDone();
+                        assertThat(held.isHeld()).isTrue();
+                    });
 
                     held.releaseAsync();
 
                     assertThat(waiting)
-                            .succeedsWithin(Duration.ofSeconds(10))
+                            .succeedsWithin(Duration.ofSeconds(30))
                             .satisfies(lease ->
                                     lease.releaseAsync().toCompletableFuture().join());
                 }));

@@ -10,6 +10,7 @@ import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.Guarantee;
 import io.distributedlock.fencing.Fence;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -69,6 +70,7 @@ class LockHealthTests {
     }
 
     @Test
+    @Tag("timing")
     void unreachableStoreIsUnknownUntilTheFirstLockIsRequested() {
         unreachable.run(context -> {
             Health unused = health(context);

@@ -39,7 +39,7 @@ class RedisAddressTranslationTests {
 
     @Test
     void allRequestsUseTheTranslatedAddress() {
-        LockRequest request = LockRequest.of("order:42").waitTime(Duration.ofSeconds(5));
+        LockRequest request = LockRequest.of("order:42").waitTime(Duration.ofSeconds(30));
         application.run(one -> application.run(two -> {
             for (int i = 0; i < 20; i++) {
                 try (Lease lease = one.getBean(LockManager.class).acquire(request)) {

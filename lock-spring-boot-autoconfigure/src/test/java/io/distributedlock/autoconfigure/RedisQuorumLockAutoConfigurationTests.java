@@ -10,6 +10,7 @@ import io.distributedlock.spi.LockBackend;
 import io.distributedlock.testserver.RedisNodesExtension;
 import java.time.Duration;
 import org.assertj.core.util.Throwables;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,21 +29,22 @@ class RedisQuorumLockAutoConfigurationTests {
             .withPropertyValues("lock.backend=redis-quorum");
 
     @Test
+    @Tag("timing")
     void locksLiveInTheNamedServers() {
         application
                 .withPropertyValues(
                         "lock.redis.quorum.urls=" + String.join(",", NODES.uris()),
-                        "lock.redis.quorum.max-lease-time=1s")
+                        "lock.redis.quorum.max-lease-time=8s")
                 .run(context -> {
                     assertThat(context).hasNotFailed();
                     LockBackend backend = context.getBean(LockBackend.class);
                     assertThat(backend.description()).contains(NODES.uris());
-                    await().atMost(Duration.ofSeconds(30)) // servers that were just started take no part
+                    await().atMost(Duration.ofSeconds(60)) // servers that were just started take no part
                             .ignoreExceptions()
                             .until(() -> backend.check().join().findings().isEmpty());
                     try (Lease lease = context.getBean(LockManager.class).acquire(LockRequest.of("wired"))) {
                         assertThat(lease.isHeld()).isTrue();
-                        assertThat(lease.remaining()).isLessThanOrEqualTo(Duration.ofSeconds(1));
+                        assertThat(lease.remaining()).isLessThanOrEqualTo(Duration.ofSeconds(8));
                     }
                 });
     }

@@ -7,6 +7,7 @@ import io.distributedlock.LockRequest;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -88,6 +89,7 @@ class TableInitializerTests {
     }
 
     @Test
+    @Tag("timing")
     void wrongPasswordIsNotTakenForAMissingRight() {
         new JdbcTemplate(administrator).execute("create user shop password 'shop'");
 

@@ -93,14 +93,14 @@ class ZooKeeperLockAutoConfigurationTests {
         application
                 .withPropertyValues(
                         "lock.zookeeper.connect-string=" + zookeeper.connectString(),
-                        "lock.zookeeper.session-timeout=6s",
+                        "lock.zookeeper.session-timeout=15s",
                         "lock.lock-delay=5s")
                 .run(context -> {
                     locks(context);
                     assertThat(context.getBean(LockBackend.class).check().join().deadHolderForgottenAfter())
-                            .isEqualTo(Duration.ofSeconds(11));
+                            .isEqualTo(Duration.ofSeconds(20));
                     try (Lease lease = context.getBean(LockManager.class).acquire(LockRequest.of("delayed"))) {
-                        assertThat(lease.remaining()).isLessThanOrEqualTo(Duration.ofSeconds(4));
+                        assertThat(lease.remaining()).isLessThanOrEqualTo(Duration.ofSeconds(10));
                     }
                 });
     }

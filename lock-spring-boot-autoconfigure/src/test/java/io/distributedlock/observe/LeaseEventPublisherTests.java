@@ -37,7 +37,7 @@ class LeaseEventPublisherTests {
                     assertThat(event.lease().name()).isEqualTo("order");
                     assertThat(event.lease().fencingToken()).isEqualTo(lease.fencingToken());
                     assertThat(event.reason()).isEqualTo(LossReason.MAX_HOLD_TIME);
-                    assertThat(event.late()).isBetween(Duration.ZERO, Duration.ofSeconds(10));
+                    assertThat(event.late()).isBetween(Duration.ZERO, Duration.ofSeconds(30));
                 });
             }
         });

@@ -87,7 +87,7 @@ class LockCallAccessorTests {
         Hooks.enableAutomaticContextPropagation();
         try {
             with(orders -> {
-                String result = orders.later().block(Duration.ofSeconds(5));
+                String result = orders.later().block(Duration.ofSeconds(30));
                 assertThat(result).matches("token (\\d+), token \\1");
             });
         } finally {
@@ -98,7 +98,7 @@ class LockCallAccessorTests {
     @Test
     void wrappedTaskHasTheLocksOfItsCall() {
         with(orders -> assertThat(orders.onAnotherThread())
-                .succeedsWithin(5, SECONDS)
+                .succeedsWithin(30, SECONDS)
                 .asString()
                 .matches("token (\\d+), token \\1"));
     }
@@ -110,7 +110,7 @@ class LockCallAccessorTests {
             try (Lease own = locks.acquire(LockRequest.of("order:1"))) {
                 assertThat(Orders.snapshotted(
                                 () -> locks.current("order:1").map(Lease::name).orElse("none")))
-                        .succeedsWithin(5, SECONDS)
+                        .succeedsWithin(30, SECONDS)
                         .isEqualTo("none");
                 assertThat(own.isHeld()).isTrue();
             }
@@ -128,7 +128,7 @@ class LockCallAccessorTests {
                 Lease other = Locking.anotherHolderOf("order:1", context.getBean(LockManager.class));
                 CompletableFuture<String> result = context.getBean(Orders.class).with(trace);
                 other.close();
-                assertThat(result).succeedsWithin(5, SECONDS).isEqualTo("trace 7");
+                assertThat(result).succeedsWithin(30, SECONDS).isEqualTo("trace 7");
             });
         } finally {
             trace.remove();

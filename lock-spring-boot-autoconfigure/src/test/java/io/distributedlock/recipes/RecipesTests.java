@@ -163,26 +163,24 @@ class RecipesTests {
 
     @Test
     void jobWhoseLockIsTakenAwayIsInterrupted() {
-        Locking.application(Recipes.Imports.class)
-                .withPropertyValues("lock.lease-time=300ms")
-                .run(context -> {
-                    Recipes.Imports imports = context.getBean(Recipes.Imports.class);
-                    CompletableFuture<Void> job = CompletableFuture.runAsync(() -> {
-                        try {
-                            imports.load();
-                        } catch (InterruptedException e) {
-                            throw new IllegalStateException(e);
-                        }
-                    });
-                    imports.awaitBegin();
+        Locking.application(Recipes.Imports.class).run(context -> {
+            Recipes.Imports imports = context.getBean(Recipes.Imports.class);
+            CompletableFuture<Void> job = CompletableFuture.runAsync(() -> {
+                try {
+                    imports.load();
+                } catch (InterruptedException e) {
+                    throw new IllegalStateException(e);
+                }
+            });
+            imports.awaitBegin();
 
-                    context.getBean(LockEngine.class).forceRelease("import");
+            context.getBean(LockEngine.class).forceRelease("import");
 
-                    await().untilAsserted(() -> assertThat(job)
-                            .isCompletedExceptionally()
-                            .failsWithin(Duration.ZERO)
-                            .withThrowableThat()
-                            .withRootCauseInstanceOf(LockException.class));
-                });
+            await().untilAsserted(() -> assertThat(job)
+                    .isCompletedExceptionally()
+                    .failsWithin(Duration.ZERO)
+                    .withThrowableThat()
+                    .withRootCauseInstanceOf(LockException.class));
+        });
     }
 }

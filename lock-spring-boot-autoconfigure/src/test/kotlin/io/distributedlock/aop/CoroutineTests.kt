@@ -134,9 +134,10 @@ class CoroutineTests {
             }
         }
 
-        @DistributedLock("order:1", maxHoldTime = "700ms", onLoss = OnLoss.INTERRUPT)
+        @DistributedLock("order:1", onLoss = OnLoss.INTERRUPT)
         open suspend fun interruptible() {
             try {
+                Locking.lose("order:1", locks)
                 awaitCancellation()
             } finally {
                 cleaned.complete(Unit)
@@ -155,7 +156,7 @@ class CoroutineTests {
             val most = AtomicInteger()
             repeat(2) {
                 launch(Dispatchers.IO) {
-                    locks.withLock(LockRequest.of("row").waitTime(Duration.ofSeconds(10)), ThrowingRunnable<RuntimeException> {
+                    locks.withLock(LockRequest.of("row").waitTime(Duration.ofSeconds(30)), ThrowingRunnable<RuntimeException> {
                         most.accumulateAndGet(inside.incrementAndGet(), Math::max)
                         await().pollDelay(Duration.ofMillis(100)).until { true }
                         inside.decrementAndGet()
@@ -253,7 +254,7 @@ class CoroutineTests {
             val call = launch(Dispatchers.Default) { orders.cleaningUp() }
             await().until { orders.calls.get() == 1 }
             call.cancel()
-            assertThat(orders.cleaning.await(5, TimeUnit.SECONDS)).isTrue()
+            assertThat(orders.cleaning.await(30, TimeUnit.SECONDS)).isTrue()
             assertThat(isFree()).isFalse()
             orders.cleaned.complete(Unit)
             call.join()

@@ -7,11 +7,13 @@ import io.distributedlock.benchmarks.adapter.Mutex;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("timing")
 class LockLoadTests {
 
-    private final LockLoad fourThreads = new LockLoad(Threads.platform(), 4, 0.5, 200_000);
+    private final LockLoad fourThreads = new LockLoad(Threads.platform(), 4, 3, 200_000);
 
     @Test
     void aLockThatLocksHasNoViolations() {
@@ -35,7 +37,7 @@ class LockLoadTests {
 
     @Test
     void tokensThatBeginAgainInTheNextTurnAreCaught() {
-        LockLoad oneThread = new LockLoad(Threads.platform(), 1, 0.2, 1_000_000);
+        LockLoad oneThread = new LockLoad(Threads.platform(), 1, 2, 1_000_000);
         LockClient forgetful = client(name -> new Counting(new ReentrantLock(), new AtomicLong()));
 
         assertThat(oneThread.onOneName(forgetful, "one").violations()).isZero();

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class InterleavedTests {
@@ -14,25 +15,30 @@ class InterleavedTests {
     private final List<String> order = new ArrayList<>();
 
     private LongConsumer call(String name) {
-        return turn -> order.add(name + turn);
+        return turn -> {
+            order.add(name + turn);
+            busy(1);
+        };
     }
 
     @Test
+    @Tag("timing")
     void eachTurnBeginsWithAnotherOne() {
-        Interleaved.medians(List.of(call("a"), call("b"), call("c")), 0.01);
+        Interleaved.medians(List.of(call("a"), call("b"), call("c")), 2);
 
         assertThat(order).startsWith("a0", "b0", "c0", "b1", "c1", "a1", "c2", "a2", "b2", "a3");
         assertThat(order.size() % 3).as("calls of a turn that was cut off").isZero();
     }
 
     @Test
+    @Tag("timing")
     void aFewCallsThatTakeLongDoNotCount() {
         LongConsumer sometimes = turn -> {
             if (turn % 4 == 0) {
                 busy(3);
             }
         };
-        double[] micros = Interleaved.medians(List.of(sometimes, turn -> busy(1)), 0.2);
+        double[] micros = Interleaved.medians(List.of(sometimes, turn -> busy(1)), 3);
 
         assertThat(micros[0]).isLessThan(micros[1]);
         assertThat(micros[1]).isGreaterThanOrEqualTo(1000);

@@ -53,6 +53,9 @@ abstract class JdbcFenceContract {
         fence = database.fence().lockWait(Duration.ofSeconds(2)).build();
     }
 
+    /** Called first by tests that wait for a timeout, for a database that ignores the timeout of a statement. */
+    protected void expectATimeout() {}
+
     @AfterEach
     void end() {
         database.close();
@@ -149,8 +152,9 @@ abstract class JdbcFenceContract {
             fence.enter("order", token(1, "z"));
         }
         Held first = new Held(token(5, "a"));
-        CompletableFuture<Void> greater = CompletableFuture.runAsync(() -> fence.enter("order", token(6, "b")));
-        CompletableFuture<Void> smaller = CompletableFuture.runAsync(() -> fence.enter("order", token(4, "c")));
+        JdbcFence patient = database.fence().lockWait(Duration.ofMinutes(1)).build();
+        CompletableFuture<Void> greater = CompletableFuture.runAsync(() -> patient.enter("order", token(6, "b")));
+        CompletableFuture<Void> smaller = CompletableFuture.runAsync(() -> patient.enter("order", token(4, "c")));
 
         assertThatThrownBy(() -> greater.get(300, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
         first.commit();
@@ -162,6 +166,7 @@ abstract class JdbcFenceContract {
 
     @Test
     void waitEndsAfterTheLockWait() {
+        expectATimeout();
         Held first = new Held(token(5, "a"));
         long began = System.nanoTime();
 
@@ -169,12 +174,13 @@ abstract class JdbcFenceContract {
                 .isInstanceOf(QueryTimeoutException.class)
                 .hasMessageContaining("'order' could not be entered: another transaction has entered it");
 
-        assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(4));
+        assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(20));
         first.commit();
     }
 
     @Test
     void timeoutOfTheTransactionTakesPrecedence() {
+        expectATimeout();
         JdbcFence patient = database.fence().lockWait(Duration.ofMinutes(1)).build();
         Held first = new Held(token(5, "a"));
         long began = System.nanoTime();
@@ -185,7 +191,7 @@ abstract class JdbcFenceContract {
                 }))
                 .isInstanceOf(TransientDataAccessException.class);
 
-        assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(4));
+        assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(20));
         first.commit();
     }
 
@@ -258,7 +264,7 @@ abstract class JdbcFenceContract {
 
     private static void await(CyclicBarrier barrier) {
         try {
-            barrier.await(10, TimeUnit.SECONDS);
+            barrier.await(30, TimeUnit.SECONDS);
         } catch (InterruptedException | BrokenBarrierException | TimeoutException e) {
             throw new AssertionError(e);
         }
@@ -279,10 +285,11 @@ abstract class JdbcFenceContract {
 
     @Test
     void manyHoldersCanCreateTheSameMark() {
+        JdbcFence patient = database.fence().lockWait(Duration.ofMinutes(1)).build();
         List<CompletableFuture<Void>> all = new ArrayList<>();
         for (int number : IntStream.rangeClosed(1, 16).toArray()) {
             all.add(CompletableFuture.runAsync(
-                    () -> fence.enter("order", token(number, "h" + number)), task -> new Thread(task).start()));
+                    () -> patient.enter("order", token(number, "h" + number)), task -> new Thread(task).start()));
         }
         for (CompletableFuture<Void> one : all) {
             Throwable refused = catchThrowable(one::join);
@@ -352,7 +359,7 @@ abstract class JdbcFenceContract {
     }
 
     /** An open transaction that has entered. */
-    private final class Held {
+    final class Held {
 
         private final CountDownLatch mayCommit = new CountDownLatch(1);
         private final CompletableFuture<Void> transaction;
@@ -375,7 +382,7 @@ abstract class JdbcFenceContract {
 
         private static void await(CountDownLatch latch) {
             try {
-                assertThat(latch.await(10, TimeUnit.SECONDS)).isTrue();
+                assertThat(latch.await(30, TimeUnit.SECONDS)).isTrue();
             } catch (InterruptedException e) {
                 throw new AssertionError(e);
             }

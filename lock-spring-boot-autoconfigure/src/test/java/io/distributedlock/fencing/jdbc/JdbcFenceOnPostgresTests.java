@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.distributedlock.fencing.StaleTokenException;
 import io.distributedlock.testserver.PostgresServerExtension;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.springframework.dao.QueryTimeoutException;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 @Tag("stores")
@@ -39,6 +41,19 @@ class JdbcFenceOnPostgresTests extends JdbcFenceTransactionContract {
 
         assertThat(database.marks()).isEmpty();
         fence.enter("order", token(4, "b"));
+    }
+
+    /** Longer than the default of 5s, so a lower limit shows that the setting is used. */
+    @Test
+    void configuredLockWaitIsUsed() {
+        JdbcFence patient = database.fence().lockWait(Duration.ofSeconds(7)).build();
+        Held first = new Held(token(5, "a"));
+        long began = System.nanoTime();
+
+        assertThatThrownBy(() -> patient.enter("order", token(6, "b"))).isInstanceOf(QueryTimeoutException.class);
+
+        assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThan(Duration.ofSeconds(6));
+        first.commit();
     }
 
     @Test

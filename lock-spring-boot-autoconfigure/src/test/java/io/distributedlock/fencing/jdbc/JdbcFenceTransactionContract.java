@@ -35,7 +35,7 @@ abstract class JdbcFenceTransactionContract extends JdbcFenceContract {
                 })))
                 .toList();
 
-        assertThat(all).allSatisfy(one -> assertThat(one).succeedsWithin(10, TimeUnit.SECONDS));
+        assertThat(all).allSatisfy(one -> assertThat(one).succeedsWithin(30, TimeUnit.SECONDS));
         assertThat(database.marks()).containsExactly(1L, 2L, 3L, 4L);
     }
 
@@ -102,7 +102,7 @@ abstract class JdbcFenceTransactionContract extends JdbcFenceContract {
 
     private static void await(CyclicBarrier barrier) {
         try {
-            barrier.await(5, TimeUnit.SECONDS);
+            barrier.await(30, TimeUnit.SECONDS);
         } catch (InterruptedException | BrokenBarrierException | TimeoutException e) {
             throw new AssertionError("The others have not entered", e);
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
+import io.distributedlock.Throughout;
 import io.distributedlock.job.JobRecord;
 import io.distributedlock.job.JobRecord.Outcome;
 import java.time.Duration;
@@ -79,7 +80,7 @@ class FailedRunsTests extends JobFixture {
                     throw new IllegalStateException("the executor has stopped");
                 }));
 
-        await().untilAsserted(() -> assertThat(runs).containsExactly("one", "two"));
+        awaitRuns("one", "two");
     }
 
     @Test
@@ -92,7 +93,7 @@ class FailedRunsTests extends JobFixture {
                     throw new IllegalStateException("the mail server is away");
                 }));
 
-        await().untilAsserted(() -> assertThat(runs).containsExactly("one", "two"));
+        awaitRuns("one", "two");
     }
 
     /** Otherwise the run would be lost if no other instance stands by. */
@@ -122,6 +123,6 @@ class FailedRunsTests extends JobFixture {
                     throw new IllegalStateException("interrupted");
                 }));
 
-        await().during(Duration.ofMillis(1_500)).until(() -> runs.size() == 1);
+        Throughout.check(Duration.ofMillis(1_500), () -> assertThat(runs).hasSize(1));
     }
 }

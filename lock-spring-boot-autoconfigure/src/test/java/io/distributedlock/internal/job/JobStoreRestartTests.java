@@ -1,6 +1,5 @@
 package io.distributedlock.internal.job;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.Lease;
@@ -47,12 +46,12 @@ class JobStoreRestartTests extends JobFixture {
     void lateInstanceSkipsWhatWasDoneBeforeTheRestart() {
         connect(durable, "durable");
         instance.runAt(DUE);
-        await().untilAsserted(() -> assertThat(runs).containsExactly("one"));
+        awaitRuns("one");
         durable.restart();
         late.runAt(DUE);
         late.runAt(DUE.plusSeconds(60));
 
-        await().untilAsserted(() -> assertThat(runs).containsExactly("one", "late"));
+        awaitRuns("one", "late");
     }
 
     /** Nothing tells that the run is done. The later ones are not repeated. */
@@ -60,16 +59,16 @@ class JobStoreRestartTests extends JobFixture {
     void lateInstanceRepeatsTheLastRunIfTheStoreHasForgottenIt() {
         connect(forgetful, "forgotten");
         instance.runAt(DUE);
-        await().untilAsserted(() -> assertThat(runs).containsExactly("one"));
+        awaitRuns("one");
         forgetful.restart();
         late.runAt(DUE);
-        await().untilAsserted(() -> assertThat(runs).containsExactly("one", "late"));
+        awaitRuns("one", "late");
 
         instance.runAt(DUE);
         instance.runAt(DUE.plusSeconds(60));
         late.runAt(DUE.plusSeconds(60));
 
-        await().untilAsserted(() -> assertThat(runs).containsExactly("one", "late", "one"));
+        awaitRuns("one", "late", "one");
     }
 
     @Test
@@ -80,7 +79,7 @@ class JobStoreRestartTests extends JobFixture {
         await().until(() -> !late.engine.inspect(JOB).waiters().isEmpty());
         forgetful.restart();
 
-        await().untilAsserted(() -> assertThat(runs).containsExactly("one"));
+        awaitRuns("one");
         lease.close();
     }
 }

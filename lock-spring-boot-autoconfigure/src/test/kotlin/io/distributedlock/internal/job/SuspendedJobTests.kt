@@ -43,7 +43,7 @@ class SuspendedJobTests {
             assertThat(context.getBean(ScheduledJobs::class.java).status()[0].lastRun?.outcome)
                 .isEqualTo(JobRecord.Outcome.DONE)
 
-            locks.acquireAsync(LockRequest.of("job").waitTime(Duration.ofSeconds(9))).join().use {
+            locks.acquireAsync(LockRequest.of("job").waitTime(Duration.ofSeconds(30))).join().use {
                 await().until { locks.inspect("job").waiters().isNotEmpty() }
             }
             val before = job.runs.get()
