@@ -36,9 +36,9 @@ public final class Journal {
 
     /** Appends a line. Does nothing outside of a Maven build. */
     public static void append(Event event, String subject, String detail) {
-        String root = System.getProperty("lock.test.root");
+        String root = System.getProperty("journal.root");
         if (root != null) {
-            append(Path.of(root), new Entry(event, System.getProperty("lock.test.module", ""), subject, detail));
+            append(Path.of(root), new Entry(event, System.getProperty("journal.module", ""), subject, detail));
         }
     }
 
