@@ -8,12 +8,14 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ServersTests {
 
     private static final Duration DELAY = Duration.ofMillis(20);
 
+    @Tag("stores")
     @Test
     void aNetworkTakesItsTimeInBothDirections() throws Exception {
         try (Servers servers = new Servers(DELAY)) {
