@@ -1,17 +1,17 @@
 package io.distributedlock.engine;
 
-import java.util.function.LongSupplier;
+import io.distributedlock.internal.Environment;
 
-/** Where the engine reads time; tests move it. */
-record EngineClock(LongSupplier nanoTime, LongSupplier wallMillis) {
+/** The engine's view of its {@link Environment}: readings of both clocks, because the monotonic one stops while a host is suspended. */
+record EngineClock(Environment environment) {
 
-    static final EngineClock SYSTEM = new EngineClock(System::nanoTime, System::currentTimeMillis);
+    static final EngineClock SYSTEM = new EngineClock(Environment.SYSTEM);
 
     ClockReading now() {
-        return new ClockReading(nanoTime.getAsLong(), wallMillis.getAsLong());
+        return new ClockReading(environment.nanoTime(), environment.wallMillis());
     }
 
     long nanos() {
-        return nanoTime.getAsLong();
+        return environment.nanoTime();
     }
 }

@@ -1,5 +1,6 @@
 package io.distributedlock.engine;
 
+import io.distributedlock.internal.Environment;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Delayed;
@@ -7,10 +8,10 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /** A timer of a world in which no time passes: takes tasks of any thread, and never runs one. */
-final class FrozenTime extends TestTimer {
+public final class FrozenTime extends TestTimer {
 
     EngineClock clock() {
-        return new EngineClock(() -> 0, () -> 0);
+        return new EngineClock(Environment.withClocks(() -> 0, () -> 0));
     }
 
     private static final class Never<V> extends CompletableFuture<V> implements ScheduledFuture<V> {

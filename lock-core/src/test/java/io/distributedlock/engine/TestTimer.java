@@ -7,7 +7,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /** What timers for tests have in common: they stand for the engine's threads, are never shut down, and repeat nothing. */
-abstract class TestTimer extends AbstractExecutorService implements ScheduledExecutorService {
+public abstract class TestTimer extends AbstractExecutorService implements ScheduledExecutorService {
 
     EngineThreads threads() {
         return new EngineThreads(this, Runnable::run, Runnable::run, () -> {});

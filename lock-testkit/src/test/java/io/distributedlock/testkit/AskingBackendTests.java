@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -44,6 +46,36 @@ class AskingBackendTests {
         assertThat(store.asked).extracting(LockClaim::waitTime).containsExactly(ofSeconds(10), ofMillis(9_700));
         assertThat(waiting).isCompletedWithValueMatching(Optional::isPresent);
         assertThat(time.pending()).isZero();
+    }
+
+    /** The backend reads its clock between deciding for the grant and completing the result. */
+    @Test
+    void keepsAGrantByMessageWhenTheLastReplyArrivesMeanwhile() {
+        AtomicReference<Runnable> atNextReading = new AtomicReference<>(() -> {});
+        Store racing = new Store(time, () -> {
+            atNextReading.getAndSet(() -> {}).run();
+            return time.nanoTime();
+        });
+        CompletableFuture<Optional<LockGrant>> waiting = racing.acquire(claim);
+        time.advance(claim.waitTime());
+        atNextReading.set(() -> racing.taken(ofSeconds(1)));
+
+        racing.newsWithGrant();
+
+        assertThat(waiting).isCompletedWithValueMatching(Optional::isPresent);
+        assertThat(racing.removed).isEmpty();
+    }
+
+    @Test
+    void confirmsAGrantByMessageThatIsShorterThanItsMinHoldTime() {
+        CompletableFuture<Optional<LockGrant>> waiting = store.acquire(claim.withMinHold(ofSeconds(60)));
+        store.taken(ofSeconds(5));
+
+        store.newsWithGrant();
+
+        assertThat(waiting).isNotDone();
+        store.granted();
+        assertThat(waiting).isCompletedWithValueMatching(Optional::isPresent);
     }
 
     @Test
@@ -273,7 +305,11 @@ class AskingBackendTests {
         private CompletableFuture<Reply> reply = new CompletableFuture<>();
 
         Store(VirtualTime time) {
-            super(time, time::nanoTime);
+            this(time, time::nanoTime);
+        }
+
+        Store(VirtualTime time, LongSupplier nanoTime) {
+            super(time, nanoTime);
             this.time = time;
         }
 
