@@ -1,5 +1,6 @@
 package io.distributedlock.memory;
 
+import io.distributedlock.internal.Environment;
 import io.distributedlock.spi.queue.QueueBackend.Stored;
 import io.distributedlock.spi.queue.QueueBackend.Write;
 import java.util.HashMap;
@@ -23,7 +24,7 @@ final class InMemoryStore {
 
     private final Map<String, Stored> locks = new HashMap<>();
     private final long startNanos;
-    private final long startMicros = TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis());
+    private final long startMicros = TimeUnit.MILLISECONDS.toMicros(Environment.SYSTEM.wallMillis());
 
     /** Stands for each lock that is free: tokens of a name keep growing although its record is gone. */
     private Stored free;

@@ -1,12 +1,12 @@
 package io.distributedlock.spi.support;
 
 import io.distributedlock.HolderInfo;
+import io.distributedlock.internal.Environment;
 import io.distributedlock.spi.LockBackend;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -33,7 +33,7 @@ public record LockTrial(Duration roundTrip, Optional<LockGrant> grant) {
      */
     public static LockClaim claim(String name, String purpose) {
         HolderInfo info = new HolderInfo(purpose, "", Thread.currentThread().getName());
-        return LockClaim.exclusive(name, UUID.randomUUID().toString(), LEASE, info);
+        return LockClaim.exclusive(name, Environment.SYSTEM.newId().toString(), LEASE, info);
     }
 
     /**
@@ -44,10 +44,10 @@ public record LockTrial(Duration roundTrip, Optional<LockGrant> grant) {
      * @return exceptional if either failed
      */
     public static CompletableFuture<LockTrial> run(LockBackend backend, LockClaim claim) {
-        long sent = System.nanoTime();
+        long sent = Environment.SYSTEM.nanoTime();
         return backend.acquire(claim)
                 .handle((grant, failure) -> {
-                    Duration roundTrip = Duration.ofNanos(System.nanoTime() - sent);
+                    Duration roundTrip = Duration.ofNanos(Environment.SYSTEM.nanoTime() - sent);
                     if (failure != null && Causes.unwrap(failure) instanceof LaterVersionException) {
                         // An instance of a later version has the lock in a way that is unknown here. The store works.
                         return CompletableFuture.completedFuture(new LockTrial(roundTrip, Optional.empty()));

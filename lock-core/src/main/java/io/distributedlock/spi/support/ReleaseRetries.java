@@ -1,12 +1,13 @@
 package io.distributedlock.spi.support;
 
+import io.distributedlock.internal.Environment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 
 /**
  * Repeats releases that failed, after pauses that double. Those whose pause has grown to a second wait together: one of them is
@@ -20,6 +21,7 @@ public final class ReleaseRetries {
     private record Release(Supplier<CompletableFuture<?>> request, BooleanSupplier isWanted) {}
 
     private final Alarms alarms;
+    private final Supplier<RandomGenerator> random;
 
     // guarded by this
     private final List<Release> waiting = new ArrayList<>();
@@ -27,7 +29,18 @@ public final class ReleaseRetries {
 
     /** @param alarms start each attempt */
     public ReleaseRetries(Alarms alarms) {
+        this(alarms, Environment.SYSTEM::random);
+    }
+
+    /**
+     * For tests that have to be repeatable.
+     *
+     * @param alarms start each attempt
+     * @param random supplies the jitter, on the thread that needs it
+     */
+    public ReleaseRetries(Alarms alarms, Supplier<RandomGenerator> random) {
         this.alarms = alarms;
+        this.random = random;
     }
 
     /**
@@ -43,8 +56,7 @@ public final class ReleaseRetries {
 
     private void later(Release release, Duration pause) {
         if (pause.compareTo(LONGEST_PAUSE) < 0) {
-            long jittered =
-                    (long) (pause.toNanos() * ThreadLocalRandom.current().nextDouble(0.5, 1.5));
+            long jittered = (long) (pause.toNanos() * random.get().nextDouble(0.5, 1.5));
             alarms.set(jittered, () -> send(release, pause.multipliedBy(2)));
             return;
         }
@@ -70,7 +82,7 @@ public final class ReleaseRetries {
             if (waiting.isEmpty()) {
                 return;
             }
-            any = waiting.remove(ThreadLocalRandom.current().nextInt(waiting.size()));
+            any = waiting.remove(random.get().nextInt(waiting.size()));
             plan();
         }
         send(any, LONGEST_PAUSE).thenRun(() -> takeAll().forEach(release -> send(release, LONGEST_PAUSE)));

@@ -103,14 +103,14 @@ class LockQueueTests {
     }
 
     @Test
-    void holderThatAsksAgainGetsTheSameGrant() {
+    void holderThatAsksAgainGetsTheSameTokenAndAFullLease() {
         lock.ask(writer);
         long token = lock.tokenOf(writer);
-        String before = lock.text;
+        lock.pass(ofSeconds(5));
 
         assertThat(lock.ask(writer)).isTrue();
 
-        assertThat(lock.text).isEqualTo(before);
+        assertThat(lock.read().of("writer").ends()).isEqualTo(lock.now() + LEASE.toNanos() / 1000);
         assertThat(lock.tokenOf(writer)).isEqualTo(token);
     }
 
@@ -195,6 +195,7 @@ class LockQueueTests {
 
     @Test
     void deadHolderIsRemovedAfterItsLeaseWhenTheClockWasSetBack() {
+        lock.pass(ofHours(2)); // the clock stays positive
         lock.ask(writer);
         lock.pass(ofHours(-1));
         assertThat(lock.ask(reader)).isFalse();
@@ -208,6 +209,7 @@ class LockQueueTests {
 
     @Test
     void placeKeptWithoutAnOwnerIsFreeInTimeWhenTheClockWasSetBack() {
+        lock.pass(ofHours(2)); // the clock stays positive
         lock.ask(writer);
         lock.release(writer, ofSeconds(30));
         lock.pass(ofHours(-1));
@@ -216,6 +218,21 @@ class LockQueueTests {
         lock.pass(ofSeconds(30));
 
         assertThat(lock.ask(reader)).isTrue();
+    }
+
+    @Test
+    void claimThatGetsTheLockByItsOwnRequestIsKeptForItsMinHoldTime() {
+        LockClaim job = writer2.withMinHold(ofHours(1));
+        lock.ask(writer);
+        lock.ask(job);
+        lock.pass(ofSeconds(8));
+        lock.ask(job);
+        lock.pass(LEASE.minusSeconds(8));
+        lock.ask(job);
+        lock.pass(ofSeconds(1));
+
+        assertThat(lock.read().of(job.holder()).ends())
+                .isGreaterThan(lock.now() + ofHours(1).minusSeconds(2).toNanos() / 1000);
     }
 
     @Test
