@@ -1,0 +1,37 @@
+package io.distributedlock.election;
+
+import io.distributedlock.LockManager;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** Gives the simulation a {@link Candidate} that runs on a simulated timer. */
+public final class SimulatedCandidate {
+
+    private final Candidate candidate;
+
+    public SimulatedCandidate(
+            LockManager locks, String role, LeaderElection.Listener listener, ScheduledExecutorService timer) {
+        this.candidate = new Candidate(
+                locks,
+                role,
+                listener,
+                timer,
+                task -> timer.schedule(task, Candidate.RETRY_MILLIS, TimeUnit.MILLISECONDS));
+    }
+
+    public void start() {
+        candidate.start();
+    }
+
+    public boolean isLeader() {
+        return candidate.isLeader();
+    }
+
+    public void stepDown() {
+        candidate.stepDown();
+    }
+
+    public void leave() {
+        candidate.leave();
+    }
+}

@@ -1,0 +1,32 @@
+package io.distributedlock.engine;
+
+import io.distributedlock.Lease;
+import io.distributedlock.internal.Environment;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
+
+/** Gives the simulation access to what this package hides: an engine's threads, its clocks and its bookkeeping. */
+public final class SimulatedEngine {
+
+    private final EngineClock clock;
+    private final LockEngine engine;
+
+    public SimulatedEngine(
+            LockEngineBuilder settings, ScheduledExecutorService timer, Executor callbacks, Environment environment) {
+        this.clock = new EngineClock(environment);
+        this.engine = settings.build(new EngineThreads(timer, callbacks, callbacks, () -> {}), clock);
+    }
+
+    public LockEngine engine() {
+        return engine;
+    }
+
+    /** As {@link Lease#remaining()}, but never ends the lease: a paused instance does nothing. */
+    public long nanosTrusted(Lease lease) {
+        return ((LeaseHandle) lease).lease().remaining(clock.now()).toNanos();
+    }
+
+    public boolean isIdle() {
+        return engine.queueCount() == 0 && engine.watchedCount() == 0;
+    }
+}

@@ -1,0 +1,103 @@
+package io.distributedlock.simulation;
+
+import static io.distributedlock.simulation.Scheduler.MILLIS;
+import static io.distributedlock.simulation.Scheduler.SECONDS;
+
+import io.distributedlock.Lease;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Checks the order of waiters: in the store, within an instance, and that an instance's waiters get a place in the store. */
+final class Fairness {
+
+    /** Several times as long as any instance hands a lock on locally. */
+    private static final long LONGEST_WITHOUT_A_PLACE = 2 * SECONDS;
+
+    /** A call for one exclusive lock. */
+    private static final class Call {
+        final Host host;
+        final String lock;
+        final CompletableFuture<?> result;
+        long lastSeenInStore;
+        long token;
+
+        Call(Host host, String lock, CompletableFuture<?> result, long now) {
+            this.host = host;
+            this.lock = lock;
+            this.result = result;
+            this.lastSeenInStore = Math.max(now, Faults.HEALED);
+        }
+    }
+
+    private final Simulation simulation;
+    private final List<Call> calls = new ArrayList<>();
+
+    Fairness(Simulation simulation) {
+        this.simulation = simulation;
+    }
+
+    /** Claims that stay keep their order, and no holder stands behind a waiter. */
+    void checkOrder(String lock, List<Store.Claim> before, List<Store.Claim> after) {
+        long now = simulation.scheduler.now();
+        List<String> staying = before.stream()
+                .filter(claim -> claim.keptUntil() > now && !simulation.safety.isExcused(claim.holder()))
+                .map(Store.Claim::holder)
+                .filter(holder ->
+                        after.stream().anyMatch(claim -> claim.holder().equals(holder)))
+                .toList();
+        boolean keepOrder = after.stream()
+                .map(Store.Claim::holder)
+                .filter(staying::contains)
+                .toList()
+                .equals(staying);
+        boolean holdersFirst = after.stream().dropWhile(claim -> !claim.waits()).allMatch(Store.Claim::waits);
+        if (!keepOrder || !holdersFirst) {
+            simulation.history.violation(lock, "the queue %s became %s", before, after);
+        }
+    }
+
+    void called(Host host, String lock, CompletableFuture<Lease> result) {
+        Call call = new Call(host, lock, result, simulation.scheduler.now());
+        calls.add(call);
+        result.thenAccept(lease -> {
+            call.token = simulation.safety.isExcused(lease.holder()) ? 0 : lease.fencingToken();
+            checkLocalOrder(call);
+        });
+    }
+
+    /** By tokens, because callbacks may overtake each other. */
+    private void checkLocalOrder(Call served) {
+        for (Call later : calls.subList(calls.indexOf(served) + 1, calls.size())) {
+            if (later.host == served.host
+                    && later.lock.equals(served.lock)
+                    && later.token != 0
+                    && later.token < served.token) {
+                simulation.history.violation(
+                        served.lock,
+                        "a later caller of %s got token %d before %d",
+                        served.host,
+                        later.token,
+                        served.token);
+            }
+        }
+    }
+
+    /** Otherwise, callers of other instances that came later would go first. */
+    void checkPlaces() {
+        long now = simulation.scheduler.now();
+        for (Call call : calls) {
+            if (call.result.isDone() || call.host.hasCrashed()) {
+                continue;
+            }
+            if (simulation.store.claimsOf(call.lock).stream()
+                    .anyMatch(claim -> claim.host() == call.host && claim.waits())) {
+                call.lastSeenInStore = Math.max(now, Faults.HEALED);
+            } else if (now - call.lastSeenInStore > LONGEST_WITHOUT_A_PLACE) {
+                simulation.history.violation(
+                        call.lock, "a caller of %s waits for %s without a place in the store", call.host, call.lock);
+            }
+        }
+        simulation.scheduler.after(250 * MILLIS, this::checkPlaces);
+    }
+}

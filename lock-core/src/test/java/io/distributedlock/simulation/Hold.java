@@ -1,0 +1,50 @@
+package io.distributedlock.simulation;
+
+import io.distributedlock.Lease;
+import io.distributedlock.LockMode;
+import io.distributedlock.LockRequest;
+
+/** One caller's work under one lease, as the checkers see it. */
+final class Hold {
+
+    final Instance instance;
+    final Lease lease;
+    final LockRequest request;
+    final String holder;
+
+    /** When the engine last trusted the lease, in true time. */
+    long lastTrusted;
+
+    /** Until when its minHoldTime keeps the lock, in true time. */
+    long keptUntil;
+
+    boolean working = true;
+
+    Hold(Instance instance, Lease lease, LockRequest request) {
+        this.instance = instance;
+        this.lease = lease;
+        this.request = request;
+        this.holder = lease.holder();
+    }
+
+    String lock() {
+        return lease.name();
+    }
+
+    long token() {
+        return lease.fencingToken();
+    }
+
+    boolean isExclusive() {
+        return lease.mode() == LockMode.EXCLUSIVE;
+    }
+
+    long nanosTrusted() {
+        return working && !instance.host.hasCrashed() ? instance.engine.nanosTrusted(lease) : 0;
+    }
+
+    @Override
+    public String toString() {
+        return "%s %.4s (%s, %s, token %d)".formatted(instance.host, holder, lock(), lease.mode(), token());
+    }
+}

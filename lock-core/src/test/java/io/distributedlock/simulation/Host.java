@@ -1,0 +1,189 @@
+package io.distributedlock.simulation;
+
+import static io.distributedlock.simulation.Scheduler.MILLIS;
+
+import io.distributedlock.engine.TestTimer;
+import io.distributedlock.internal.Environment;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Delayed;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+
+/** One machine: its clocks, which drift and step, and its tasks, which do not run while it is paused or after it has crashed. */
+final class Host extends TestTimer implements Environment {
+
+    final Link link;
+
+    /**
+     * Whether it can be suspended; otherwise its wall clock can be set back. A host that does both within one lease cannot know how
+     * much time has passed, as docs/reliability.md says.
+     */
+    final boolean suspends;
+
+    private final String name;
+    private final Simulation simulation;
+    private final Scheduler scheduler;
+    private final long origin;
+    private final double rate;
+    private long wallOffset;
+    private long pausedUntil;
+    private long suspendedUntil;
+    private long suspendedNanos;
+    private boolean crashed;
+
+    Host(String name, Simulation simulation) {
+        this.name = name;
+        this.simulation = simulation;
+        this.scheduler = simulation.scheduler;
+        this.origin = simulation.dice.nextLong();
+        this.rate = 1 + simulation.dice.nextDouble(-0.001, 0.001);
+        this.suspends = simulation.dice.nextBoolean();
+        this.link = new Link(this, simulation);
+    }
+
+    // --- faults
+
+    void pause(long nanos) {
+        pausedUntil = Math.max(pausedUntil, scheduler.now() + nanos);
+    }
+
+    /** A pause during which the monotonic clock stands still. */
+    void suspend(long nanos) {
+        if (!isPaused()) {
+            pause(nanos);
+            suspendedUntil = pausedUntil;
+            suspendedNanos += nanos;
+        }
+    }
+
+    void stepWallClock(long nanos) {
+        wallOffset += nanos;
+    }
+
+    void crash() {
+        crashed = true;
+    }
+
+    boolean isPaused() {
+        return pausedUntil > scheduler.now();
+    }
+
+    boolean hasCrashed() {
+        return crashed;
+    }
+
+    // --- the environment of its engine and backend
+
+    @Override
+    public long nanoTime() {
+        return origin + (long) ((Math.max(scheduler.now(), suspendedUntil) - suspendedNanos) * rate);
+    }
+
+    @Override
+    public long wallMillis() {
+        return 1_800_000_000_000L + (scheduler.now() + wallOffset) / MILLIS;
+    }
+
+    @Override
+    public RandomGenerator random() {
+        return simulation.dice;
+    }
+
+    @Override
+    public UUID newId() {
+        return new UUID(simulation.dice.nextLong(), simulation.dice.nextLong());
+    }
+
+    /** The rest of the world runs above this frame of the stack. So a call that blocks later returns first, and delays this one. */
+    @Override
+    public void park(long nanos) {
+        scheduler.runFor(nanos);
+        while (isPaused()) {
+            scheduler.runFor(pausedUntil - scheduler.now());
+        }
+    }
+
+    // --- its threads
+
+    /** Runs a task after this much true time, or when a pause has ended. */
+    void after(long nanos, Runnable task) {
+        scheduler.after(nanos, () -> {
+            if (isPaused()) {
+                after(pausedUntil - scheduler.now(), task);
+            } else if (!crashed) {
+                run(task);
+            }
+        });
+    }
+
+    private void run(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException e) {
+            simulation.history.violation("", "a task of %s threw %s at %s", this, e, e.getStackTrace()[0]);
+        }
+    }
+
+    /** Tasks may overtake each other, as in a thread pool. */
+    @Override
+    public void execute(Runnable task) {
+        after(simulation.dice.nextLong(50_000), task);
+    }
+
+    @Override
+    public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
+        Timer timer = new Timer(nanoTime() + unit.toNanos(delay), task);
+        after(unit.toNanos(delay), timer::fire);
+        return timer;
+    }
+
+    @Override
+    public <V> ScheduledFuture<V> schedule(Callable<V> task, long delay, TimeUnit unit) {
+        throw new UnsupportedOperationException("the core schedules no task with a result");
+    }
+
+    /** Counts by the host's monotonic clock. */
+    private final class Timer extends CompletableFuture<Void> implements ScheduledFuture<Void> {
+
+        private final long due;
+        private final Runnable task;
+
+        Timer(long due, Runnable task) {
+            this.due = due;
+            this.task = task;
+        }
+
+        void fire() {
+            long early = getDelay(TimeUnit.NANOSECONDS);
+            if (early > 0 && !isDone()) {
+                after(early, this::fire);
+            } else if (complete(null)) {
+                task.run();
+            }
+        }
+
+        /** Without the exception that the superclass would create. */
+        @Override
+        public boolean cancel(boolean mayInterrupt) {
+            return complete(null);
+        }
+
+        @Override
+        public long getDelay(TimeUnit unit) {
+            return unit.convert(due - nanoTime(), TimeUnit.NANOSECONDS);
+        }
+
+        @Override
+        public int compareTo(Delayed other) {
+            return Long.compare(getDelay(TimeUnit.NANOSECONDS), other.getDelay(TimeUnit.NANOSECONDS));
+        }
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

@@ -1,0 +1,116 @@
+package io.distributedlock.simulation;
+
+import static io.distributedlock.simulation.Scheduler.MILLIS;
+import static io.distributedlock.simulation.Scheduler.SECONDS;
+
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** The network between one host and the store. It loses and delays messages, and so reorders them. */
+final class Link {
+
+    private static final long LOST = -1;
+
+    /** Less than the time after which a backend takes a lost request for gone. */
+    private static final long SLOWEST = 3 * SECONDS;
+
+    private static final long REPLY_TIMEOUT = 4 * SECONDS;
+
+    private final Host host;
+    private final Simulation simulation;
+    private final Dice dice;
+    private long partitionedUntil;
+    private long nextReplyDelay;
+
+    Link(Host host, Simulation simulation) {
+        this.host = host;
+        this.simulation = simulation;
+        this.dice = simulation.dice;
+    }
+
+    void partition(long nanos) {
+        partitionedUntil = simulation.scheduler.now() + nanos;
+    }
+
+    /** The next message to the host is slow, and the last one for a while: the host has to live on what it says. */
+    void delayThenPartition(long nanos) {
+        nextReplyDelay = Math.min(nanos, SLOWEST);
+    }
+
+    /** Blocks, as a JDBC driver does. A request that failed may reach the store later. */
+    <T> T call(Supplier<T> request) throws IOException {
+        long there = latency();
+        if (there == LOST) {
+            if (dice.nextBoolean()) {
+                simulation.scheduler.after(dice.nextLong(SLOWEST), request::get);
+            }
+            host.park(dice.nextLong(100 * MILLIS));
+            throw new IOException("no reply");
+        }
+        host.park(there);
+        ensureRunning();
+        T reply = request.get();
+        long back = latencyToHost();
+        host.park(back == LOST ? dice.nextLong(100 * MILLIS) : back);
+        ensureRunning();
+        if (back == LOST) {
+            throw new IOException("no reply");
+        }
+        return reply;
+    }
+
+    private void ensureRunning() throws IOException {
+        if (host.hasCrashed() || simulation.scheduler.isStopped()) {
+            throw new IOException("the process has ended");
+        }
+    }
+
+    /** Does not block, as a Redis client. A request that timed out may reach the store later. */
+    <T> CompletableFuture<T> send(Supplier<T> request) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        long there = latency();
+        if (there != LOST) {
+            simulation.scheduler.after(there, () -> {
+                T reply = request.get();
+                deliver(() -> result.complete(reply));
+            });
+        }
+        boolean breaksEarly = simulation.faults.areOn() && dice.nextBoolean();
+        host.after(breaksEarly ? dice.nextLong(10 * MILLIS, SECONDS) : REPLY_TIMEOUT, () -> {
+            if (!result.isDone()) {
+                result.completeExceptionally(new IOException("no reply"));
+            }
+        });
+        return result;
+    }
+
+    /** Sends a reply or a notification to the host. */
+    void deliver(Runnable message) {
+        long latency = latencyToHost();
+        if (latency != LOST) {
+            host.after(latency, message);
+        }
+    }
+
+    private long latencyToHost() {
+        long delay = nextReplyDelay;
+        nextReplyDelay = 0;
+        if (delay == 0 || !simulation.faults.areOn()) {
+            return latency();
+        }
+        partition(delay + 4 * SECONDS);
+        return delay;
+    }
+
+    private long latency() {
+        if (partitionedUntil > simulation.scheduler.now() || isFault()) {
+            return LOST;
+        }
+        return isFault() ? dice.nextLong(SLOWEST) : dice.nextLong(MILLIS / 10, MILLIS);
+    }
+
+    private boolean isFault() {
+        return simulation.faults.areOn() && dice.oneIn(simulation.scenario.networkFaultOneIn());
+    }
+}

@@ -1,0 +1,168 @@
+package io.distributedlock.simulation;
+
+import io.distributedlock.spi.BackendStatus;
+import io.distributedlock.spi.queue.AskingBackend;
+import io.distributedlock.spi.queue.QueueBackend;
+import io.distributedlock.spi.queue.QueueBackend.Stored;
+import io.distributedlock.spi.queue.SimulatedBackends;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/** A database or MongoDB: records that are replaced by compare-and-set, under the real {@link QueueBackend}. */
+final class RecordStore extends Store {
+
+    private final Map<String, Stored> records = new TreeMap<>();
+    private final Map<String, Backend> backends = new HashMap<>();
+
+    RecordStore(Simulation simulation) {
+        super(simulation);
+    }
+
+    @Override
+    AskingBackend connect(Host host) {
+        return new Backend(host);
+    }
+
+    private Stored read(String name, long now) {
+        Stored record = records.get(name);
+        return record == null
+                ? new Stored(0, "", 0, 0)
+                : new Stored(record.version(), record.queue(), record.written(), now);
+    }
+
+    private OptionalLong write(Host by, QueueBackend.Write write) {
+        long now = micros();
+        if (read(write.name(), now).version() != write.expected()) {
+            return OptionalLong.empty();
+        }
+        Stored record = new Stored(write.version(), write.queue(), now, now);
+        records.put(write.name(), record);
+        if (!write.name().contains("\n")) {
+            changed(write.name(), by, claimsIn(record));
+        }
+        return OptionalLong.of(now);
+    }
+
+    /** Reads the stored format without the product's parser. */
+    private List<Claim> claimsIn(Stored record) {
+        String[] lines = record.queue().split("\n", -1);
+        long lastToken = Long.parseLong(lines[0]);
+        List<Claim> claims = new ArrayList<>();
+        for (int i = 1; i < lines.length; i++) {
+            String[] field = lines[i].split(" ", -1);
+            long token = field[3].equals("?")
+                    ? Math.max(lastToken + 1, record.written())
+                    : field[3].startsWith("-") ? 0 : Long.parseLong(field[3]);
+            lastToken = token == 0 ? lastToken : Math.max(lastToken, token + Integer.parseInt(field[2]) - 1);
+            int plus = field[4].indexOf('+');
+            long absolute = plus == 0 ? 0 : Long.parseLong(plus < 0 ? field[4] : field[4].substring(0, plus));
+            long relative = plus < 0 ? 0 : record.written() + 1000 * Long.parseLong(field[4].substring(plus + 1));
+            if (!field[0].equals("-")) {
+                claims.add(new Claim(
+                        field[0], backends.get(field[7]).host, token, trueTimeOf(Math.max(absolute, relative))));
+            }
+        }
+        return claims;
+    }
+
+    /**
+     * Finds free records, and deletes them a little later if they still have that version. Real stores wait an hour, so that the clock
+     * is past the last token even if it is set back.
+     */
+    @Override
+    void cleanUp(Host host) {
+        for (String name : records.keySet()) {
+            Stored found = read(name, micros());
+            if (found.isFree() && found.lastToken() + simulation.faults.storeClockStepsLeft() / 1000 < found.now()) {
+                simulation.scheduler.after(
+                        simulation.dice.nextLong(20 * Scheduler.MILLIS), () -> delete(host, name, found));
+            }
+        }
+    }
+
+    private void delete(Host by, String name, Stored found) {
+        if (read(name, 0).version() == found.version()) {
+            records.remove(name);
+            changed(name, by, List.of());
+        }
+    }
+
+    private final class Backend extends SimulatedBackends.Queue {
+
+        private final Host host;
+
+        Backend(Host host) {
+            super(host, host, List.of(new Stripe(host), new Stripe(host)));
+            this.host = host;
+            backends.put(instance, this);
+        }
+
+        /** MongoDB reads its clock when a command arrives, which may be long before the command runs. */
+        @Override
+        protected Stored read(String name) throws IOException {
+            long sent = micros();
+            boolean clockIsReadEarly = simulation.faults.areOn() && simulation.dice.nextBoolean();
+            return host.link.call(() -> RecordStore.this.read(name, clockIsReadEarly ? sent : micros()));
+        }
+
+        @Override
+        protected OptionalLong write(Write write) throws IOException {
+            return host.link.call(() -> RecordStore.this.write(host, write));
+        }
+
+        @Override
+        protected void call(String name, String other, String holder) {
+            Backend waiting = backends.get(other);
+            if (simulation.scenario.notifies()) {
+                waiting.host.link.deliver(() -> waiting.look(holder));
+            }
+        }
+
+        @Override
+        public CompletableFuture<BackendStatus> check() {
+            return CompletableFuture.completedFuture(new BackendStatus(Duration.ZERO, null, null, List.of()));
+        }
+
+        @Override
+        public String description() {
+            return "the simulated database";
+        }
+    }
+
+    /** A single thread: a task starts when the one before has returned. */
+    private static final class Stripe implements Executor {
+
+        private final Host host;
+        private final Deque<Runnable> tasks = new ArrayDeque<>();
+
+        Stripe(Host host) {
+            this.host = host;
+        }
+
+        @Override
+        public void execute(Runnable task) {
+            tasks.add(task);
+            if (tasks.size() == 1) {
+                host.execute(this::runFirst);
+            }
+        }
+
+        private void runFirst() {
+            tasks.getFirst().run();
+            tasks.removeFirst();
+            if (!tasks.isEmpty()) {
+                host.execute(this::runFirst);
+            }
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package io.distributedlock.simulation;
+
+import static io.distributedlock.simulation.Scheduler.MILLIS;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Checks exclusion, permits, token order, lock-delay, minHoldTime, and that no lease is trusted for longer than the store keeps it. */
+final class Safety {
+
+    private final Simulation simulation;
+    private final long lockDelay;
+    private final List<Hold> holds = new ArrayList<>();
+    private final Map<String, Long> lastToken = new HashMap<>();
+    private final Map<String, Long> lastExclusiveToken = new HashMap<>();
+    private final Set<String> excused = new HashSet<>();
+
+    Safety(Simulation simulation) {
+        this.simulation = simulation;
+        this.lockDelay = simulation.scenario.lockDelay().toNanos();
+    }
+
+    /**
+     * The one overlap that docs/backends.md admits for these faults: when the store's clock steps forward, the claims that are in the
+     * store at that moment expire early.
+     */
+    void excuseCurrentClaims() {
+        simulation.store.allClaims().forEach(claim -> excused.add(claim.holder()));
+        holds.forEach(hold -> excused.add(hold.holder));
+    }
+
+    boolean isExcused(String holder) {
+        return excused.contains(holder);
+    }
+
+    /** A caller starts to work. One whose lease has already ended finds that out by {@code isHeld()}, and is no holder. */
+    void granted(Hold hold) {
+        if (hold.nanosTrusted() == 0 || excused.contains(hold.holder)) {
+            return;
+        }
+        simulation.history.add(hold.lock(), "GRANT %s for %d ms", hold, hold.nanosTrusted() / MILLIS);
+        hold.lastTrusted = now();
+        // Less what the host's clock may run fast.
+        hold.keptUntil = simulation.store.grantedAt(hold.holder)
+                + hold.request.minHoldTime().toNanos() / 100 * 99;
+        holds.removeIf(other -> !occupies(other));
+        checkExclusion(hold);
+        checkToken(hold);
+        holds.add(hold);
+        simulation.faults.aimAtDeadline(hold.instance.host, hold.nanosTrusted());
+    }
+
+    void released(Hold hold) {
+        simulation.history.add(hold.lock(), "RELEASE %s", hold);
+        hold.working = false;
+    }
+
+    /** Whether others have to stay out: it holds, or may not know yet that it has lost the lock, or its minHoldTime is not over. */
+    private boolean occupies(Hold hold) {
+        return !excused.contains(hold.holder)
+                && (hold.nanosTrusted() > 0
+                        || (hold.working && now() < hold.lastTrusted + lockDelay)
+                        || now() < hold.keptUntil);
+    }
+
+    private void checkExclusion(Hold next) {
+        List<Hold> others =
+                holds.stream().filter(other -> other.lock().equals(next.lock())).toList();
+        long earlier =
+                others.stream().filter(other -> other.token() < next.token()).count();
+        int permits = next.request.permits();
+        if (others.stream().anyMatch(other -> other.isExclusive() || next.isExclusive())) {
+            violation(next, "%s was granted while the lock was taken by %s", next, others);
+        } else if (permits > 0 && earlier >= permits) {
+            violation(next, "%s was granted one of %d permits after %s", next, permits, others);
+        }
+    }
+
+    private void checkToken(Hold next) {
+        long last = (next.isExclusive() ? lastToken : lastExclusiveToken).getOrDefault(next.lock(), 0L);
+        if (next.token() <= last) {
+            violation(next, "%s was granted after token %d", next, last);
+        }
+        lastToken.merge(next.lock(), next.token(), Math::max);
+        if (next.isExclusive()) {
+            lastExclusiveToken.put(next.lock(), next.token());
+        }
+    }
+
+    /** Finds a wrong deadline at once, whether or not another instance happens to make use of it. */
+    void checkDeadlines() {
+        for (Hold hold : holds) {
+            long trusted = hold.nanosTrusted();
+            if (trusted == 0 || excused.contains(hold.holder)) {
+                continue;
+            }
+            hold.lastTrusted = now();
+            long kept = simulation
+                    .store
+                    .find(hold.lock(), hold.holder)
+                    .filter(claim -> !claim.waits())
+                    .map(claim -> claim.keptUntil() - lockDelay - now())
+                    .orElse(0L);
+            if (trusted > kept) {
+                violation(
+                        hold,
+                        "%s trusts its lease for %d ms, but the store keeps it for %d ms",
+                        hold,
+                        trusted / MILLIS,
+                        kept / MILLIS);
+            }
+        }
+    }
+
+    private void violation(Hold hold, String format, Object... values) {
+        simulation.history.violation(hold.lock(), format, values);
+    }
+
+    private long now() {
+        return simulation.scheduler.now();
+    }
+}

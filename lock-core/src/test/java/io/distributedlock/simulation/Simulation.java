@@ -1,0 +1,104 @@
+package io.distributedlock.simulation;
+
+import static io.distributedlock.simulation.Scheduler.SECONDS;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** One run: 20 s with faults, then calls that must all be served, then a check that nothing is left behind. */
+final class Simulation {
+
+    /** More than all callers need together, with the longest leases and lock-delays of crashed instances before them. */
+    private static final long LONGEST_RECOVERY = 600 * SECONDS;
+
+    /** More than a lease and a lock-delay, on a clock that was set back. */
+    private static final long EXPIRY = 60 * SECONDS;
+
+    final Scheduler scheduler = new Scheduler();
+    final History history = new History(scheduler);
+    final Notes notes = new Notes(history);
+    final List<Instance> instances = new ArrayList<>();
+    final Dice dice;
+    final Scenario scenario;
+    final Faults faults;
+    final Store store;
+    final Safety safety;
+    final Fairness fairness;
+    private int started;
+
+    private Simulation(long seed) {
+        dice = new Dice(seed);
+        scenario = Scenario.of(dice);
+        faults = new Faults(this);
+        store = scenario.grantsByMessage() ? new MessageStore(this) : new RecordStore(this);
+        safety = new Safety(this);
+        fairness = new Fairness(this);
+    }
+
+    static Simulation run(long seed) {
+        Simulation simulation = new Simulation(seed);
+        simulation.start();
+        simulation.serveAllCallers();
+        simulation.checkLeader();
+        simulation.checkNothingIsLeft();
+        return simulation;
+    }
+
+    private void start() {
+        for (int i = 0; i < scenario.instances(); i++) {
+            startInstance();
+        }
+        scheduler.afterEachEvent(safety::checkDeadlines);
+        scheduler.after(SECONDS, faults::strikeAtRandom);
+        scheduler.after(Faults.HEALED, fairness::checkPlaces);
+    }
+
+    private void startInstance() {
+        Instance instance = new Instance("instance-" + ++started, this);
+        instances.add(instance);
+        instance.start();
+    }
+
+    /** Kills the instance on this host, and starts another one. */
+    void restart(Host host) {
+        host.crash();
+        instances.removeIf(instance -> instance.host == host);
+        startInstance();
+    }
+
+    private void serveAllCallers() {
+        while (!scheduler.isStopped() && !instances.stream().allMatch(Instance::callersAreDone)) {
+            scheduler.runFor(SECONDS);
+            if (scheduler.now() > LONGEST_RECOVERY) {
+                history.violation("", "a caller still waits, long after the last fault");
+            }
+        }
+    }
+
+    private void checkLeader() {
+        if (!scenario.has(Scenario.Workload.ELECTION)) {
+            return;
+        }
+        while (!scheduler.isStopped() && instances.stream().noneMatch(instance -> instance.candidate.isLeader())) {
+            scheduler.runFor(SECONDS);
+            if (scheduler.now() > LONGEST_RECOVERY) {
+                history.violation("leader:role", "no instance leads, long after the last fault");
+            }
+        }
+        instances.forEach(instance -> instance.candidate.leave());
+    }
+
+    private void checkNothingIsLeft() {
+        scheduler.runFor(EXPIRY);
+        for (Instance instance : instances) {
+            if (!instance.isIdle()) {
+                history.violation("", "%s has a queue, a lease or a claim left", instance.host);
+            }
+        }
+        for (Store.Claim claim : store.allClaims()) {
+            if (claim.keptUntil() > scheduler.now() && !claim.host().hasCrashed()) {
+                history.violation("", "the store still has the claim %s", claim);
+            }
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.distributedlock.simulation;
+
+import io.distributedlock.spi.queue.AskingBackend;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** What the two models of a store have in common: a clock, and a view of their claims for the checkers. */
+abstract class Store {
+
+    /**
+     * A claim in the store.
+     *
+     * @param token 0 while it waits
+     * @param keptUntil until when no instance can remove it, in true time
+     */
+    record Claim(String holder, Host host, long token, long keptUntil) {
+
+        boolean waits() {
+            return token == 0;
+        }
+
+        @Override
+        public String toString() {
+            return "%s %.4s %s until %d ms"
+                    .formatted(host, holder, waits() ? "waits" : "holds " + token, keptUntil / Scheduler.MILLIS);
+        }
+    }
+
+    final Simulation simulation;
+    private final Map<String, List<Claim>> claims = new TreeMap<>();
+    private final Map<String, Long> grantedAt = new HashMap<>();
+    private long clockOffset;
+
+    Store(Simulation simulation) {
+        this.simulation = simulation;
+    }
+
+    abstract AskingBackend connect(Host host);
+
+    /** Lets the host delete what the store no longer needs. */
+    abstract void cleanUp(Host host);
+
+    final long micros() {
+        return 1_800_000_000_000_000L + (simulation.scheduler.now() + clockOffset) / 1000;
+    }
+
+    final void stepClock(long nanos) {
+        clockOffset += nanos;
+    }
+
+    /** When the store's clock will show this time if it does not step. */
+    final long trueTimeOf(long storeMicros) {
+        return simulation.scheduler.now() + (storeMicros - micros()) * 1000;
+    }
+
+    final List<Claim> claimsOf(String lock) {
+        return claims.getOrDefault(lock, List.of());
+    }
+
+    final List<Claim> allClaims() {
+        return claims.values().stream().flatMap(List::stream).toList();
+    }
+
+    final Optional<Claim> find(String lock, String holder) {
+        for (Claim claim : claimsOf(lock)) {
+            if (claim.holder().equals(holder)) {
+                return Optional.of(claim);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** When the store last gave this holder a token, in true time. */
+    final long grantedAt(String holder) {
+        return grantedAt.get(holder);
+    }
+
+    /** Called after each change of a lock. Shows it to the checkers, and lets the faults aim at it. */
+    final void changed(String lock, Host by, List<Claim> after) {
+        List<Claim> before = claimsOf(lock);
+        simulation.history.add(lock, "%s writes %s: %s", by, lock, after);
+        simulation.fairness.checkOrder(lock, before, after);
+        claims.put(lock, after);
+        for (Claim claim : after) {
+            if (!claim.waits()
+                    && before.stream()
+                            .noneMatch(earlier -> earlier.token() == claim.token()
+                                    && earlier.holder().equals(claim.holder()))) {
+                grantedAt.put(claim.holder(), simulation.scheduler.now());
+                simulation.faults.aimAt(claim.host());
+            }
+        }
+        simulation.faults.aimAt(by);
+    }
+}
