@@ -1,19 +1,24 @@
 package io.distributedlock.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.spi.LockGrant;
 import io.distributedlock.spi.Renewal;
 import io.distributedlock.testserver.MariaDbServerExtension;
 import io.distributedlock.testserver.MySqlServerExtension;
 import io.distributedlock.testserver.PostgresServerExtension;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.BeforeEach;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -24,20 +29,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @DisplayName("Renewing, cleaning and checking")
 class UpkeepTests {
 
-    abstract static class Contract {
+    abstract static class Contract extends LockTableContract {
 
         private static final int MORE_THAN_A_PAGE = 60;
 
-        abstract TestDatabase database();
-
         /** A statement after which commits are written later, or at once again. */
         abstract String forgetCommits(boolean forget);
-
-        @BeforeEach
-        void emptyTable() throws Exception {
-            database().createTable();
-            database().execute("delete from distributed_lock");
-        }
 
         @Test
         void rowsOfFreeLocksAreDeletedBehindManyThatStay() throws Exception {
@@ -50,11 +47,15 @@ class UpkeepTests {
                 client.backend().sweep(Duration.ofSeconds(-1)).get(1, TimeUnit.MINUTES);
             }
 
+            assertThat(count("distributed_lock")).isEqualTo(MORE_THAN_A_PAGE);
+        }
+
+        int count(String what) throws SQLException {
             try (Connection connection = database().getConnection();
                     Statement statement = connection.createStatement();
-                    ResultSet rows = statement.executeQuery("select count(*) from distributed_lock")) {
+                    ResultSet rows = statement.executeQuery("select count(*) from " + what)) {
                 rows.next();
-                assertThat(rows.getInt(1)).isEqualTo(MORE_THAN_A_PAGE);
+                return rows.getInt(1);
             }
         }
 
@@ -115,6 +116,23 @@ class UpkeepTests {
         String forgetCommits(boolean forget) {
             return "alter role current_user set synchronous_commit = " + (forget ? "off" : "on");
         }
+
+        @Test
+        void notificationsArriveIfTheDataSourceDisablesAutoCommit() throws Exception {
+            Connection manual = database().getConnection();
+            manual.setAutoCommit(false);
+            DataSource source = (DataSource) Proxy.newProxyInstance(
+                    getClass().getClassLoader(), new Class<?>[] {DataSource.class}, (proxy, method, none) -> manual);
+            CompletableFuture<String> heard = new CompletableFuture<>();
+            try (PostgresNotifications notifications =
+                    new PostgresNotifications(new ConnectionSource(source), "channel", heard::complete)) {
+                await().atMost(Duration.ofMinutes(1)).until(notifications::areHeard);
+
+                database().execute("notify channel, 'holder'");
+
+                assertThat(heard.get(30, TimeUnit.SECONDS)).isEqualTo("holder");
+            }
+        }
     }
 
     @Nested
@@ -139,6 +157,29 @@ class UpkeepTests {
         @Override
         TestDatabase database() {
             return new TestDatabase(mySql.url() + "&rewriteBatchedStatements=true");
+        }
+
+        /** The names are those of one connection. */
+        @Test
+        void commitsThatWaitForAReplicaGrantNothingAndDoNotPileUp() throws Exception {
+            database().execute("install plugin rpl_semi_sync_source soname 'semisync_source.so'");
+            database().execute("set global rpl_semi_sync_source_timeout = 600000");
+            try (Client client = Client.of(database())) {
+                client.check();
+                database().execute("set global rpl_semi_sync_source_enabled = 1");
+                try {
+                    for (String name : List.of("a", "c", "e")) {
+                        assertThatThrownBy(() -> client.tryAcquire(name))
+                                .hasMessageContaining("synchronous replication");
+                    }
+                    assertThat(count("information_schema.processlist where info like 'insert%'"))
+                            .isEqualTo(1);
+                } finally {
+                    database().execute("set global rpl_semi_sync_source_enabled = 0");
+                }
+
+                client.acquireAtLast("g");
+            }
         }
     }
 }

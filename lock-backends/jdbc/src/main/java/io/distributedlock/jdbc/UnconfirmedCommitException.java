@@ -1,0 +1,21 @@
+package io.distributedlock.jdbc;
+
+import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
+
+/** A write that may be committed and visible, but that a failover could undo. It counts as a write whose reply was lost. */
+final class UnconfirmedCommitException extends SQLException {
+
+    private static final long serialVersionUID = 1L;
+
+    /** The SQL standard's "transaction resolution unknown". */
+    private static final String STATE = "08007";
+
+    UnconfirmedCommitException(@Nullable SQLException cause) {
+        super(
+                "The database did not confirm a commit. If it uses synchronous replication, its standby may be unavailable:"
+                        + " restore the standby, or remove it from the replication settings (synchronous_standby_names in PostgreSQL)",
+                STATE,
+                cause);
+    }
+}

@@ -1,0 +1,235 @@
+package io.distributedlock.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.distributedlock.LockInfo;
+import io.distributedlock.spi.queue.QueueBackend.Stored;
+import io.distributedlock.spi.queue.QueueBackend.Write;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Concurrent writers, lost replies, cleanup and the clock, with the order of statements fixed by the test. */
+abstract class LockTableContract {
+
+    private static final String PREFIX = "test:";
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    /** A lock without claims, whose last token is 1. */
+    private static final String FREE = "1";
+
+    private final SQLException lost = new SQLException("The reply was lost");
+    private final Replies replies = new Replies();
+    private LockTable one;
+    private LockTable two;
+
+    abstract TestDatabase database();
+
+    @BeforeEach
+    void connect() throws SQLException {
+        database().createTable();
+        database().execute("delete from distributed_lock");
+        one = LockTables.open(replies.of(database()));
+        two = LockTables.open(database());
+    }
+
+    @AfterEach
+    void disconnect() throws SQLException {
+        one.connection().close();
+        two.connection().close();
+    }
+
+    private Stored stored(String name) throws SQLException {
+        return two.read(PREFIX + name);
+    }
+
+    private void insert(String... names) throws SQLException {
+        for (String name : names) {
+            assertThat(two.write(PREFIX, new Write(name, 0, 1, FREE))).isPresent();
+        }
+    }
+
+    private void age(Duration time) throws SQLException {
+        database().execute("update distributed_lock set written = written - " + time.toNanos() / 1_000);
+    }
+
+    @ParameterizedTest(name = "expected version {0}")
+    @ValueSource(longs = {0, 1})
+    void secondWriterOfAVersionIsRefused(long expected) throws SQLException {
+        if (expected != 0) {
+            insert("a");
+        }
+        assertThat(two.write(PREFIX, new Write("a", expected, 2, "first"))).isPresent();
+
+        assertThat(one.write(PREFIX, new Write("a", expected, 3, "second"))).isEmpty();
+
+        assertThat(stored("a").queue()).isEqualTo("first");
+    }
+
+    @ParameterizedTest(name = "another writer has changed {0}")
+    @ValueSource(strings = {"none", "a", "b", "c", "ac", "abc"})
+    void batchWritesAndReportsOnlyUnchangedRows(String changed) throws SQLException {
+        insert("a", "b", "c");
+        List<Write> batch =
+                List.of(new Write("a", 1, 11, "own"), new Write("b", 1, 12, "own"), new Write("c", 1, 13, "own"));
+        for (Write write : batch) {
+            if (changed.contains(write.name())) {
+                two.write(PREFIX, new Write(write.name(), 1, 2, "foreign"));
+            }
+        }
+
+        List<OptionalLong> times = one.writeAll(PREFIX, batch);
+
+        assertThat(times).hasSameSizeAs(batch);
+        for (int i = 0; i < batch.size(); i++) {
+            Stored row = stored(batch.get(i).name());
+            boolean refused = changed.contains(batch.get(i).name());
+            assertThat(row.queue()).isEqualTo(refused ? "foreign" : "own");
+            assertThat(times.get(i)).isEqualTo(refused ? OptionalLong.empty() : OptionalLong.of(row.written()));
+        }
+    }
+
+    @Test
+    void updateDoesNotRestoreADeletedRow() throws SQLException {
+        insert("b");
+
+        assertThat(one.write(PREFIX, new Write("a", 1, 2, "own"))).isEmpty();
+        assertThat(one.writeAll(PREFIX, List.of(new Write("a", 1, 3, "own"), new Write("b", 1, 4, "own"))))
+                .extracting(OptionalLong::isPresent)
+                .containsExactly(false, true);
+
+        assertThat(stored("a").version()).isZero();
+    }
+
+    @Test
+    void retryDoesNotTakeAForeignWriteForItsOwn() throws SQLException {
+        insert("a");
+
+        assertThatThrownBy(() -> one.writeAgain(PREFIX, List.of(new Write("a", 0, 2, "own")), lost))
+                .isSameAs(lost);
+
+        assertThat(stored("a").queue()).isEqualTo(FREE);
+    }
+
+    @Test
+    void retryRepeatsAWriteThatDidNotArrive() throws SQLException {
+        insert("a");
+
+        List<OptionalLong> times = one.writeAgain(PREFIX, List.of(new Write("a", 1, 2, "own")), lost);
+
+        assertThat(times).containsExactly(OptionalLong.of(stored("a").written()));
+        assertThat(stored("a").queue()).isEqualTo("own");
+    }
+
+    @Test
+    void retryConfirmsAVisibleWriteByAnotherCommit() throws SQLException {
+        Write write = new Write("a", 0, 1, "own");
+        OptionalLong time = one.write(PREFIX, write);
+
+        assertThat(one.writeAgain(PREFIX, List.of(write), lost)).containsExactly(time);
+
+        assertThat(stored("a").version()).isNotEqualTo(write.version());
+        assertThat(stored("a").written()).isEqualTo(time.orElseThrow());
+        assertThat(stored("a").queue()).isEqualTo("own");
+    }
+
+    @Test
+    void retryFailsIfAnotherWriterPrecedesTheConfirmation() throws SQLException {
+        Write write = new Write("a", 0, 1, "own");
+        one.write(PREFIX, write);
+        replies.beforeNext(() -> two.write(PREFIX, new Write("a", 1, 2, "foreign")));
+
+        assertThatThrownBy(() -> one.writeAgain(PREFIX, List.of(write), lost)).isSameAs(lost);
+
+        assertThat(stored("a").version()).isEqualTo(2);
+    }
+
+    @ParameterizedTest(name = "after an earlier note: {0}")
+    @ValueSource(booleans = {false, true})
+    void laterHolderWinsARaceForTheNote(boolean exists) throws Exception {
+        try (Client earlier = new Client(new JdbcLockBackend(replies.of(database()), "test", TestDatabase.TABLE));
+                Client later = Client.of(database())) {
+            if (exists) {
+                leaveNote(later, 1, "first");
+            }
+            replies.beforeNext(() -> leaveNote(later, 3, "later"));
+
+            assertThat(leaveNote(earlier, 2, "earlier")).isFalse();
+
+            assertThat(later.backend().note("a", 3).get(1, TimeUnit.MINUTES))
+                    .map(LockInfo.Note::text)
+                    .contains("later");
+        }
+    }
+
+    private static boolean leaveNote(Client client, long token, String text) throws Exception {
+        return client.backend().leaveNote("a", token, text).get(1, TimeUnit.MINUTES);
+    }
+
+    @Test
+    void cleanupSparesARowThatIsWrittenAfterItWasFoundFree() throws SQLException {
+        insert("a", "b");
+        age(HOUR.multipliedBy(2));
+        replies.beforeNext(() -> two.write(PREFIX, new Write("a", 1, 2, "taken")));
+
+        one.deleteFree(HOUR, "");
+
+        assertThat(stored("a").queue()).isEqualTo("taken");
+        assertThat(stored("b").version()).isZero();
+    }
+
+    @Test
+    void cleanupDeletesOnlyRowsThatAreOldAndFree() throws Exception {
+        Duration day = Duration.ofDays(1);
+        try (Client client = Client.of(database())) {
+            JdbcLockBackend backend = client.backend();
+            backend.acquire(Client.claim("held").withLeaseTime(day)).get(1, TimeUnit.MINUTES);
+            var kept = Client.claim("kept").withLeaseTime(day);
+            backend.acquire(kept).get(1, TimeUnit.MINUTES);
+            backend.release(kept, day).get(1, TimeUnit.MINUTES);
+            leaveNote(client, 1, "note");
+        }
+        two.write(PREFIX, new Write("unreadable", 0, 1, "a later format"));
+        insert("old");
+        age(HOUR);
+        insert("recent");
+        age(HOUR.dividedBy(2));
+
+        one.deleteFree(HOUR, "");
+
+        for (String name : List.of("held", "kept", "a\nnote", "unreadable", "recent")) {
+            assertThat(stored(name).version()).as(name).isNotZero();
+        }
+        assertThat(stored("old").version()).isZero();
+    }
+
+    @Test
+    void statementsUseTheCurrentTimeInMicroseconds() throws SQLException {
+        insert("a", "b", "c");
+        age(HOUR);
+        Stored old = stored("a");
+        assertThat(old.now() - old.written()).isGreaterThanOrEqualTo(HOUR.toNanos() / 1_000);
+
+        long updated = one.write(PREFIX, new Write("a", 1, 2, FREE)).orElseThrow();
+        long inserted = one.write(PREFIX, new Write("d", 0, 3, FREE)).orElseThrow();
+        long renewed = one.writeAll(PREFIX, List.of(new Write("b", 1, 4, FREE), new Write("c", 1, 5, FREE)))
+                .get(1)
+                .orElseThrow();
+        long now = stored("a").now();
+
+        assertThat(List.of(old.now(), updated, inserted, renewed, now)).isSorted();
+        assertThat(Duration.between(Instant.EPOCH.plus(now, ChronoUnit.MICROS), Instant.now())
+                        .abs())
+                .isLessThan(Duration.ofMinutes(5));
+    }
+}
