@@ -67,13 +67,22 @@ final class LockNews {
                 Document lock = news.tryNext();
                 if (lock != null) {
                     listener.accept(lock.getString("queue"));
+                } else if (news.getServerCursor() == null) {
+                    // The collection was dropped or renamed. From now on, tryNext() would return without waiting.
+                    backOff();
+                    return;
                 }
             }
             arriving = false;
         } catch (RuntimeException e) {
-            arriving = false; // Claims look by themselves.
-            LockSupport.parkNanos(PAUSE_NANOS);
+            backOff();
         }
+    }
+
+    /** Delays the next stream. Claims poll in the meantime. */
+    private void backOff() {
+        arriving = false;
+        LockSupport.parkNanos(PAUSE_NANOS);
     }
 
     synchronized void close() {

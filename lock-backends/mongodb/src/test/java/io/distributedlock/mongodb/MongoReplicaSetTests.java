@@ -9,6 +9,7 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import io.distributedlock.Lease;
 import io.distributedlock.LockException;
+import io.distributedlock.LockInfo;
 import io.distributedlock.LockRequest;
 import io.distributedlock.engine.LockEngine;
 import io.distributedlock.testkit.HistoryChecker;
@@ -20,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterEach;
@@ -81,12 +83,18 @@ class MongoReplicaSetTests {
 
         two.acquire(LockRequest.of("new")).close();
         assertThat(held.isHeld()).isTrue();
+        assertStoreNames(held);
         assertThat(waiting).isNotDone();
         held.close();
         try (Lease next = waiting.get(1, TimeUnit.MINUTES)) {
             assertThat(next.fencingToken()).isGreaterThan(held.fencingToken());
         }
         mongoDb.start(primary);
+    }
+
+    private void assertStoreNames(Lease holder) {
+        LockInfo info = await().atMost(LONG).ignoreExceptions().until(() -> two.inspect(holder.name()), any -> true);
+        assertThat(info.holders()).extracting(LockInfo.Holder::fencingToken).containsExactly(holder.fencingToken());
     }
 
     /** Each grant comes from the store: instances take turns. */
@@ -119,8 +127,7 @@ class MongoReplicaSetTests {
                 .map(locks -> CompletableFuture.runAsync(() -> {
                     while (!over.get()) {
                         try (Lease lease = locks.acquire(LockRequest.of("contended"))) {
-                            long from = System.nanoTime();
-                            history.record(new Hold("contended", lease.fencingToken(), from, System.nanoTime()));
+                            hold(lease, history, () -> LockSupport.parkNanos(5_000_000));
                         } catch (LockException unavailable) {
                             Thread.onSpinWait();
                         }
@@ -132,10 +139,16 @@ class MongoReplicaSetTests {
             for (int i = 0; i < 5; i++) {
                 int before = history.size();
                 await().atMost(LONG).until(() -> history.size() > before + 20);
-                try {
-                    admin(new Document("replSetStepDown", 2).append("force", true));
-                } catch (MongoException connectionClosed) {
-                    // It may close those that it has.
+                if (i % 2 == 0) {
+                    stepDown();
+                    continue;
+                }
+                try (Lease lease = one.acquire(LockRequest.of("contended"))) {
+                    hold(lease, history, () -> {
+                        stepDown();
+                        two.acquire(LockRequest.of("new primary")).close();
+                        assertStoreNames(lease);
+                    });
                 }
             }
         } finally {
@@ -146,6 +159,23 @@ class MongoReplicaSetTests {
         workers.forEach(CompletableFuture::join);
 
         history.verify();
+    }
+
+    /** Records the hold up to the end of the work, or up to the lease's deadline if that is earlier. */
+    private static void hold(Lease lease, HistoryChecker history, Runnable work) {
+        long from = System.nanoTime();
+        long remaining = lease.remaining().toNanos();
+        work.run();
+        long length = Math.min(System.nanoTime() - from, remaining);
+        history.record(new Hold(lease.name(), lease.fencingToken(), from, from + length));
+    }
+
+    private void stepDown() {
+        try {
+            admin(new Document("replSetStepDown", 2).append("force", true));
+        } catch (MongoException connectionClosed) {
+            // It may close those that it has.
+        }
     }
 
     @Test
