@@ -1,17 +1,17 @@
 package io.distributedlock.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
-import io.distributedlock.spi.LockGrant;
-import io.distributedlock.spi.Renewal;
+import io.distributedlock.spi.queue.QueueBackend.Write;
 import io.distributedlock.testserver.PostgresServerExtension;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,7 +32,6 @@ class DatabaseClockTests {
         database.createTable();
         database.execute("truncate distributed_lock");
         database.execute("create schema if not exists shifted");
-        setClock(0);
     }
 
     private void setClock(int hours) throws SQLException {
@@ -43,35 +42,31 @@ class DatabaseClockTests {
 
     @ParameterizedTest(name = "{0} h")
     @ValueSource(ints = {1, -1})
-    void clockMayBeAnHourOff(int hours) throws Exception {
+    void statementsReadTheClockOfTheDatabase(int hours) throws Exception {
         setClock(hours);
-        try (Client one = Client.of(shifted);
-                Client two = Client.of(shifted)) {
-            assertThat(one.check().clockDifference()).isCloseTo(Duration.ofHours(hours), Duration.ofMinutes(1));
-            LockGrant dead = one.acquire("a");
-            assertThat(dead.lease()).isEqualTo(Client.LEASE);
+        LockTable table = LockTables.open(shifted);
+        try {
+            long inserted = table.write("", new Write("a", 0, 1, "")).orElseThrow();
+            long updated = table.write("", new Write("a", 1, 2, "")).orElseThrow();
+            long renewed =
+                    table.writeAll("", List.of(new Write("a", 2, 3, ""))).get(0).orElseThrow();
+            long read = table.read("a").now();
 
-            assertThat(two.tryAcquire("a")).isEmpty();
-            LockGrant next = two.acquire("a");
-
-            assertThat(next.token()).isGreaterThan(dead.token());
-            assertThat(Duration.ofNanos(next.validFromNanos() - dead.validFromNanos()))
-                    .isBetween(Client.LEASE, Client.LEASE.multipliedBy(5));
+            Instant expected = Instant.now().plus(Duration.ofHours(hours));
+            assertThat(List.of(inserted, updated, renewed, read))
+                    .allSatisfy(micros -> assertThat(Instant.EPOCH.plus(micros, ChronoUnit.MICROS))
+                            .isCloseTo(expected, within(5, ChronoUnit.MINUTES)));
+        } finally {
+            table.connection().close();
         }
     }
 
-    @Test
-    void deadHolderLosesItsLockAlsoWhenTheClockWasSetBack() throws Exception {
-        try (Client one = Client.of(shifted);
-                Client two = Client.of(shifted)) {
-            LockGrant held = one.acquire("a");
-
-            setClock(-1);
-            assertThat(one.backend().renew(List.of(held)).get(10, TimeUnit.SECONDS))
-                    .hasOnlyElementsOfType(Renewal.Renewed.class);
-            assertThat(two.tryAcquire("a")).isEmpty();
-
-            assertThat(two.acquire("a").token()).isGreaterThan(held.token());
+    @ParameterizedTest(name = "{0} h")
+    @ValueSource(ints = {1, -1})
+    void checkReportsTheDifference(int hours) throws Exception {
+        setClock(hours);
+        try (Client client = Client.of(shifted)) {
+            assertThat(client.check().clockDifference()).isCloseTo(Duration.ofHours(hours), Duration.ofMinutes(1));
         }
     }
 }

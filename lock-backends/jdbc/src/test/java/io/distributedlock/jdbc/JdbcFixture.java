@@ -6,23 +6,26 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 
 /** Two clients of a database, in a namespace of their own. */
 class JdbcFixture implements BackendFixture {
 
     private final String namespace = "test-" + UUID.randomUUID();
+    private final Replies replies = new Replies();
     private final TestDatabase database;
     private final LockBackend one;
     private final LockBackend two;
 
     JdbcFixture(TestDatabase database) {
         this.database = database;
-        this.one = new JdbcLockBackend(database, namespace, TestDatabase.TABLE);
+        this.one = new JdbcLockBackend(replies.of(database), namespace, TestDatabase.TABLE);
         this.two = new JdbcLockBackend(database, namespace, TestDatabase.TABLE);
     }
 
@@ -68,6 +71,16 @@ class JdbcFixture implements BackendFixture {
             row.executeUpdate();
         }
         return Optional.of(() -> expire(name));
+    }
+
+    @Override
+    public boolean canDelayAnswers() {
+        return true;
+    }
+
+    @Override
+    public void delayReplies(Duration delay) {
+        replies.beforeEach(() -> TimeUnit.NANOSECONDS.sleep(delay.toNanos()));
     }
 
     /** Rows of free locks stay for an hour. */

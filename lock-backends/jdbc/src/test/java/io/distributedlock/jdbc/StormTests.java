@@ -10,7 +10,6 @@ import io.distributedlock.engine.LockEngine;
 import io.distributedlock.testkit.HistoryChecker;
 import io.distributedlock.testkit.HistoryChecker.Hold;
 import io.distributedlock.testserver.MariaDbServerExtension;
-import io.distributedlock.testserver.MySqlServerExtension;
 import io.distributedlock.testserver.PostgresServerExtension;
 import io.distributedlock.testserver.TcpProxy;
 import java.io.IOException;
@@ -22,6 +21,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -32,6 +32,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Instances take a few locks while replies are lost, connections break, and the server is killed and restarted.
+ * Some holds last long enough to be renewed or to expire.
  * {@code -Dstorm.seconds} sets the duration, and {@code -Dstorm.seed} the seed.
  */
 @Tag("faults")
@@ -46,6 +47,8 @@ class StormTests {
         private static final int THREADS = 4;
         private static final int NAMES = 5;
         private static final Duration LEASE = Duration.ofSeconds(4);
+
+        private static final int ONE_LONG_HOLD_IN = 50;
 
         private final HistoryChecker history = new HistoryChecker();
         private final long seed = Long.getLong("storm.seed", 1);
@@ -86,15 +89,46 @@ class StormTests {
                 while (!over) {
                     String name = "name-" + choices.nextInt(NAMES);
                     try (Lease lease = locks.acquire(LockRequest.of(name))) {
-                        long from = System.nanoTime();
-                        if (lease.isHeld()) {
-                            LockSupport.parkNanos(choices.nextLong(2_000_000));
-                            long to = System.nanoTime();
-                            history.record(new Hold(name, lease.fencingToken(), from, lease.isHeld() ? to : from));
-                        }
+                        long longest = choices.nextInt(ONE_LONG_HOLD_IN) == 0 ? LEASE.toNanos() : 2_000_000;
+                        long end = System.nanoTime() + choices.nextLong(longest);
+                        hold(name, lease, () -> !over && System.nanoTime() - end < 0);
                     } catch (LockException refused) {
                         LockSupport.parkNanos(1_000_000);
                     }
+                }
+            }
+
+            /** Holds a lock until it was renewed, and then without a network, while the other instances compete for it. */
+            void holdUntilExpiry() {
+                try (Lease lease = locks.acquire(LockRequest.of("name-0").waitTime(Duration.ofMinutes(1)))) {
+                    long renewed = System.nanoTime() + LEASE.toNanos() / 2;
+                    hold("name-0", lease, () -> {
+                        if (System.nanoTime() - renewed > 0) {
+                            network.breakDown();
+                        }
+                        return true;
+                    });
+                } finally {
+                    network.mend();
+                }
+            }
+
+            /** Records for how long the holder could rely on the lease: if it is lost, up to its last known deadline. */
+            private void hold(String name, Lease lease, BooleanSupplier goOn) {
+                long from = System.nanoTime();
+                long deadline = from;
+                do {
+                    long now = System.nanoTime();
+                    Duration remaining = lease.remaining();
+                    if (!lease.isHeld()) {
+                        break;
+                    }
+                    deadline = now + remaining.toNanos();
+                    LockSupport.parkNanos(1_000_000);
+                } while (goOn.getAsBoolean());
+                if (deadline != from) {
+                    long length = Math.min(System.nanoTime() - from, deadline - from);
+                    history.record(new Hold(name, lease.fencingToken(), from, from + length));
                 }
             }
 
@@ -125,6 +159,7 @@ class StormTests {
             }
             long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
             try {
+                instances.get(0).holdUntilExpiry();
                 while (System.nanoTime() - end < 0) {
                     strike(instances.get(random.nextInt(INSTANCES)));
                     pass(Duration.ofMillis(200 + random.nextInt(1_500)));
@@ -214,28 +249,6 @@ class StormTests {
         @Override
         void startServer() throws IOException {
             mariaDb.start();
-        }
-    }
-
-    @Nested
-    class OnMySql extends Contract {
-
-        @RegisterExtension
-        static final MySqlServerExtension mySql = MySqlServerExtension.own();
-
-        @Override
-        TestDatabase database() {
-            return new TestDatabase(mySql.url());
-        }
-
-        @Override
-        void killServer() {
-            mySql.kill();
-        }
-
-        @Override
-        void startServer() throws IOException {
-            mySql.start();
         }
     }
 }

@@ -345,6 +345,35 @@ abstract class JdbcFenceContract {
         }
     }
 
+    @ParameterizedTest(name = "entered again with token {0}")
+    @ValueSource(longs = {5, 6})
+    void cleanerKeepsAnOldMarkThatWasEnteredAgain(long again) {
+        fence.enter("used", token(5, "a"));
+        fence.enter("unused", token(1, "a"));
+        database.jdbc.update(
+                "update lock_fence set touched = ?",
+                Timestamp.from(Instant.now().minus(Duration.ofDays(40))));
+
+        fence.enter("used", token(again, "a"));
+        try (MarkCleaner cleaner = new MarkCleaner(fence, Duration.ofDays(30))) {
+            cleaner.clean();
+        }
+
+        assertThat(database.marks()).containsExactly(again);
+        assertThatThrownBy(() -> fence.enter("used", token(4, "b"))).isInstanceOf(StaleTokenException.class);
+    }
+
+    @Test
+    void cleanerKeepsAMarkThatWasJustCreated() {
+        fence.enter("order", token(5, "a"));
+
+        try (MarkCleaner cleaner = new MarkCleaner(fence, Duration.ofDays(30))) {
+            cleaner.clean();
+        }
+
+        assertThat(database.marks()).containsExactly(5L);
+    }
+
     @Test
     void cleanerIgnoresAMissingTable() {
         fence.enter("order", token(3, "b"));
