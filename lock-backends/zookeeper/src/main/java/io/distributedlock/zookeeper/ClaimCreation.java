@@ -80,10 +80,8 @@ final class ClaimCreation {
         if (parentsFailure != null) {
             return CompletableFuture.failedFuture(parentsFailure);
         }
-        // They stay: access rules and quotas that an administrator gives them would go with them.
-        List<CompletableFuture<Reply>> parents = session.paths().parents().stream()
-                .map(parent -> requests.create(parent, CreateMode.PERSISTENT, new byte[0]))
-                .toList();
+        List<CompletableFuture<Reply>> parents =
+                requests.createParents(session.paths().parents());
         return CompletableFuture.allOf(parents.toArray(CompletableFuture[]::new))
                 // A client without the right to create a parent is refused even if the parent exists.
                 .handle((all, failure) -> Optional.ofNullable(failure))

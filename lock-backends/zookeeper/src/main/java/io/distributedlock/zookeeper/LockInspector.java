@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 /** Shows a lock from outside, and takes it away from its holders. */
 final class LockInspector {
 
+    /** How often a queue is read whose holders leave before their nodes can be read. */
+    private static final int MAX_READS = 100;
+
     private final Requests requests;
     private final LockPaths paths;
 
@@ -24,6 +27,10 @@ final class LockInspector {
     }
 
     CompletableFuture<LockInfo> inspect(String name) {
+        return inspect(name, 1);
+    }
+
+    private CompletableFuture<LockInfo> inspect(String name, int attempt) {
         return queue(name, Requests::sync)
                 .thenCompose(queue -> read(queue.holders(), LockInspector::holder)
                         .thenCombine(
@@ -32,7 +39,9 @@ final class LockInspector {
                         .thenCompose(lock -> {
                             boolean haveAllLeft =
                                     lock.holders().isEmpty() && !queue.holders().isEmpty();
-                            return haveAllLeft ? inspect(name) : CompletableFuture.completedFuture(lock);
+                            return haveAllLeft && attempt < MAX_READS
+                                    ? inspect(name, attempt + 1)
+                                    : CompletableFuture.completedFuture(lock);
                         }));
     }
 
@@ -74,7 +83,7 @@ final class LockInspector {
                 HolderId.read(claim.holderId()), claim.place().mode(), Instant.ofEpochMilli(stat.getCtime()), info);
     }
 
-    /** Returns a token above those of all holders; empty if there was none. */
+    /** Returns a token above those of all holders; empty if there was none, or the last one has just left. */
     CompletableFuture<Optional<Long>> removeHolders(String name) {
         return queue(name, Requests::confirm).thenCompose(queue -> {
             List<ClaimPath> holders = queue.holders();
@@ -86,7 +95,7 @@ final class LockInspector {
                 Stat stat = reply.stat();
                 // The deletions may find nothing: a client that repeats requests may have deleted the nodes already.
                 return stat == null
-                        ? removeHolders(name)
+                        ? CompletableFuture.completedFuture(Optional.empty())
                         : requests.deleteAll(holders)
                                 .thenApply(deleted -> Optional.of(FencingTokens.forced(stat.getCzxid())));
             });

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What all claims of this instance share.
  *
+ * @param pollInterval how long a waiting claim relies on its watch before it reads the queue again
  * @param wake tells a claim by its holder that it may have the lock
  * @param isLeaving whether the claim of a holder was released
  */
@@ -25,6 +26,7 @@ record Session(
         Alarms alarms,
         Requests requests,
         LockPaths paths,
+        Duration pollInterval,
         Consumer<String> wake,
         Predicate<String> isLeaving) {
 

@@ -17,6 +17,7 @@ final class TurnWatch {
 
     private volatile List<String> ahead = List.of();
     private volatile @Nullable News news;
+    private volatile long startedNanos;
     private Runnable cancel = () -> {};
 
     TurnWatch(Session session, String lock, LockClaim claim) {
@@ -38,6 +39,7 @@ final class TurnWatch {
 
     /** Completes with whether the last one ahead still exists. Only then there will be news, once. */
     CompletableFuture<Boolean> start(List<String> before, ClaimNode mine) {
+        startedNanos = System.nanoTime();
         news = null;
         ahead = before;
         Consumer<News> listener = heard -> {
@@ -63,12 +65,17 @@ final class TurnWatch {
                 });
     }
 
+    /** Whether the watch has been silent for the poll interval, so that a notification may have been lost. */
+    boolean isPollDue() {
+        return System.nanoTime() - startedNanos >= session.pollInterval().toNanos();
+    }
+
     /** The news was heard. */
     void end() {
         ahead = List.of();
     }
 
-    /** The claim leaves. */
+    /** The claim leaves, or reads the queue again. */
     void cancel() {
         end();
         cancel.run();
