@@ -105,6 +105,11 @@ class EtcdFixture implements BackendFixture {
     }
 
     @Override
+    public boolean mustKeepNotes() {
+        return true;
+    }
+
+    @Override
     public Collection<String> leftovers() throws Exception {
         return keys(locks.prefix()).stream()
                 .map(entry -> entry.getKey().toString(UTF_8))

@@ -39,6 +39,11 @@ final class ClusterFixture implements BackendFixture {
     }
 
     @Override
+    public boolean mustKeepNotes() {
+        return true;
+    }
+
+    @Override
     public Collection<String> leftovers() {
         return redis.stored.leftovers();
     }

@@ -73,6 +73,11 @@ final class RedisFixture implements BackendFixture {
     }
 
     @Override
+    public boolean mustKeepNotes() {
+        return true;
+    }
+
+    @Override
     public Collection<String> leftovers() {
         return redis.stored.leftovers();
     }

@@ -72,6 +72,11 @@ class ZooKeeperFixture implements BackendFixture {
 
     /** Ignores the empty nodes of locks whose holder died: the server removes them. */
     @Override
+    public boolean mustKeepNotes() {
+        return true;
+    }
+
+    @Override
     public Collection<String> leftovers() {
         String base = "/locks/" + namespace;
         return server.children(base).stream()

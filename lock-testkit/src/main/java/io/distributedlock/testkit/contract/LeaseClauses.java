@@ -3,6 +3,7 @@ package io.distributedlock.testkit.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.distributedlock.Lease;
 import io.distributedlock.LeaseGroup;
@@ -12,6 +13,7 @@ import io.distributedlock.ReleaseOutcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
@@ -151,5 +153,33 @@ abstract class LeaseClauses extends ManagerClauses {
         assertThat(open.isHeld()).isFalse();
         assertThat(two.tryAcquire(both.atOnce())).isPresent();
         assertThatThrownBy(() -> one.acquire(both.request())).isInstanceOf(RuntimeException.class);
+    }
+
+    @Test
+    @DisplayName("does not count the time that a slow reply took as remaining, after its grant or a renewal")
+    void remainingExcludesASlowReply() throws Exception {
+        assumeTrue(both.fixture.canDelayAnswers(), "answers of this store cannot be delayed");
+        Duration leaseTime = both.fixture.patience();
+        Duration delay = leaseTime.dividedBy(12);
+        // The engine keeps a margin of at least a tenth of the lease. The timers of a proxy are not exact.
+        Duration usable = leaseTime.minus(leaseTime.dividedBy(10));
+        Duration most = usable.minus(delay.multipliedBy(3).dividedBy(4));
+        one.acquire(both.request(1)).close(); // connects without the delay
+        both.fixture.delayReplies(delay);
+
+        try (Lease lease = one.acquire(both.request().leaseTime(leaseTime))) {
+            AtomicReference<Duration> previous = new AtomicReference<>(lease.remaining());
+            assertThat(previous.get()).as("remaining after the grant").isLessThan(most);
+
+            await().atMost(leaseTime.plus(both.fixture.timeout()))
+                    .pollInterval(Duration.ofMillis(10))
+                    .until(() -> {
+                        Duration remaining = lease.remaining();
+                        assertThat(remaining).as("remaining after a renewal").isLessThan(most);
+                        boolean isRenewed = remaining.compareTo(previous.getAndSet(remaining)) > 0;
+                        return isRenewed || !lease.isHeld(); // a stall may end the lease first
+                    });
+            both.fixture.delayReplies(Duration.ZERO);
+        }
     }
 }

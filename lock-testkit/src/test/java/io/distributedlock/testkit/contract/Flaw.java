@@ -33,6 +33,7 @@ enum Flaw {
             "letsReadersInTogether",
             "letsReadersPassAWithdrawnWriter",
             "limitsHoldersUnderContention?",
+            "lockDelayOutlivesAHandOff",
             "movesTheQueue",
             "neverWinsInARace?",
             "nobodyIsForgotten",
@@ -54,6 +55,7 @@ enum Flaw {
     RENEWAL_WITHOUT_TOKEN_CHECK(
             FlawedOwnership::renewalWithoutTokenCheck,
             "comparesTheToken",
+            "isNotCountedFromTheAnswerToABatch",
             "renewalComparesTheToken",
             "renewsManyReaders"),
     RENEWAL_REVIVES(
@@ -72,6 +74,7 @@ enum Flaw {
             "lateRenewalDoesNotRevive",
             "lateRenewalIsRefused",
             "lockDelayOutlivesALoss",
+            "ofManySparesTheNextHolder",
             "renewalAfterReleaseDoesNotRevive",
             "renewalComparesTheToken",
             "staysTaken",
@@ -80,7 +83,12 @@ enum Flaw {
     FORGETS_OTHERS_IN_A_BATCH(FlawedOwnership::forgetsOthersInABatch, "answersInOrder"),
     KEEP_IGNORED(FlawedOwnership::keepIgnored, "goesToAWaiter", "lockDelayOutlivesALoss", "staysTaken"),
     NOTES_WITHOUT_TOKEN_CHECK(
-            FlawedOwnership::notesWithoutTokenCheck, "isFencedByAReader", "isFencedByTheNextNote", "outlivesTheLock"),
+            FlawedOwnership::notesWithoutTokenCheck,
+            "isFencedByAReader",
+            "isFencedByTheNextNote",
+            "laterHolderWinsARace?",
+            "laterHolderWinsWithASlowWriter",
+            "outlivesTheLock"),
     NAMES_COLLIDE(FlawedOwnership::namesCollide, "doNotCollide"),
     CLOSING_LEAVES_THE_QUEUE(FlawedOwnership::closingLeavesTheQueue, "closedClient"),
     TRACES_OF_MANY_NAMES(FlawedOwnership::tracesOfManyNames, "manyNames"),
@@ -102,6 +110,7 @@ enum Flaw {
             "hasManyHolders",
             "isFencedByAReader",
             "isFencedByTheNextNote",
+            "isNotCountedFromTheAnswerToABatch",
             "isTakenFromAllHolders?",
             "keepsItsOwnLease?",
             "limitsHoldersUnderContention?",
@@ -139,7 +148,8 @@ enum Flaw {
             "letsAWaitingWriterGoFirst",
             "mayBeLong",
             "neverShortens",
-            "prolongs",
+            "outlivesAShortReader",
+            "prolongs?",
             "prolongsByTheLeaseOfTheRenewal",
             "zeroDoesNotWait"),
     GRANTS_WHEN_CROWDED(FlawedQueues::grantsWhenCrowded, "excludesUnderContention"),
@@ -170,7 +180,8 @@ enum Flaw {
             FlawedSharing::readersLiveAsLongAsTheLongestLease,
             "forgetsADeadReader",
             "getsThePermitOfADeadHolderBack",
-            "keepsItsOwnLease"),
+            "keepsItsOwnLease",
+            "secondAnswerIsKept?"),
     TWO_PLACES_FOR_A_READER(FlawedSharing::twoPlacesForAReader, "hasOnePlaceForAHolder"),
     READERS_SLEEP_ON_WHEN_A_WRITER_GIVES_UP(
             FlawedSharing::readersSleepOnWhenAWriterGivesUp, "letsReadersPassAWithdrawnWriter"),
@@ -178,10 +189,13 @@ enum Flaw {
     LEASE_COUNTED_FROM_THE_ANSWER(
             FlawedDeadlines::leaseCountedFromTheAnswer,
             "isNotCountedFromTheAnswer",
+            "isNotCountedFromTheAnswerToALaterClaim",
             "isNotCountedFromTheHandOff",
             "isOverBeforeTheNextGrant?"),
     RENEWAL_COUNTED_FROM_THE_ANSWER(
-            FlawedDeadlines::renewalCountedFromTheAnswer, "isNotCountedFromTheAnswerToARenewal");
+            FlawedDeadlines::renewalCountedFromTheAnswer,
+            "isNotCountedFromTheAnswerToABatch",
+            "isNotCountedFromTheAnswerToARenewal");
 
     final UnaryOperator<LockBackend> breaker;
 

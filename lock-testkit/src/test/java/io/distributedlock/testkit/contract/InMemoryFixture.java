@@ -51,6 +51,11 @@ class InMemoryFixture implements BackendFixture {
     }
 
     @Override
+    public boolean mustKeepNotes() {
+        return true;
+    }
+
+    @Override
     public Collection<String> leftovers() {
         return store.names();
     }
