@@ -77,6 +77,7 @@ class RedisStormTests {
                 pass(Duration.ofMillis(500 + random.nextInt(1_500)));
             }
             awaitProgress(System.nanoTime() + TimeUnit.SECONDS.toNanos(5));
+            awaitRenewedHold();
             instances.forEach(instance -> instance.say(""));
             instances.forEach(instance -> instance.awaitLine("DONE"::equals, PATIENCE));
         } finally {
@@ -147,6 +148,20 @@ class RedisStormTests {
                                     .count()
                             > 100);
         }
+    }
+
+    private void awaitRenewedHold() {
+        await("a hold outlasts its first lease; seed %d, faults %s".formatted(seed, faults))
+                .atMost(PATIENCE)
+                .until(() -> {
+                    for (int i = 0; i < instances.size(); i++) {
+                        if (holds(file(i)).stream()
+                                .anyMatch(hold -> hold.to() - hold.from() > StormProcess.LEASE.toNanos())) {
+                            return true;
+                        }
+                    }
+                    return false;
+                });
     }
 
     private void verifyHistory() throws IOException {

@@ -26,6 +26,7 @@ final class StormProcess {
     static final Duration LEASE = Duration.ofSeconds(4);
     private static final int THREADS = 8;
     private static final int NAMES = 200;
+    private static final long POLL_NANOS = 50_000_000;
 
     private static volatile boolean over;
 
@@ -42,7 +43,8 @@ final class StormProcess {
                         .build()) {
             List<Thread> workers = new ArrayList<>();
             for (int i = 0; i < THREADS; i++) {
-                Thread worker = new Thread(() -> work(locks, holds));
+                boolean outlastsLeases = i == 0;
+                Thread worker = new Thread(() -> work(locks, holds, outlastsLeases));
                 worker.start();
                 workers.add(worker);
             }
@@ -63,22 +65,41 @@ final class StormProcess {
         }
     }
 
-    private static void work(LockEngine locks, PrintWriter holds) {
+    /** @param outlastsLeases whether each hold needs renewals. Such holds have names of their own, so that they delay no short ones */
+    private static void work(LockEngine locks, PrintWriter holds, boolean outlastsLeases) {
+        ThreadLocalRandom random = ThreadLocalRandom.current();
         while (!over) {
-            // Half of the calls meet at a few names.
-            int range = ThreadLocalRandom.current().nextBoolean() ? NAMES : 5;
-            String name = "name-" + ThreadLocalRandom.current().nextInt(range);
+            // Half of the short calls meet at a few names.
+            String name = outlastsLeases
+                    ? "long-" + random.nextInt(2)
+                    : "name-" + random.nextInt(random.nextBoolean() ? NAMES : 5);
+            long work = outlastsLeases ? LEASE.plusSeconds(1).toNanos() : random.nextLong(5_000_000);
             try (Lease lease = locks.acquire(LockRequest.of(name))) {
                 long from = System.nanoTime();
-                if (!lease.isHeld()) {
-                    continue;
+                long to = hold(lease, from, work);
+                if (to != from) {
+                    holds.println(name + " " + lease.fencingToken() + " " + from + " " + to);
                 }
-                LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(5_000_000));
-                long to = System.nanoTime();
-                holds.println(name + " " + lease.fencingToken() + " " + from + " " + (lease.isHeld() ? to : from));
             } catch (LockException refused) {
                 LockSupport.parkNanos(1_000_000);
             }
+        }
+    }
+
+    /** Returns when the work ended. For a lease that was lost, that is the last deadline that it reported, at the latest. */
+    private static long hold(Lease lease, long from, long work) {
+        long deadline = from;
+        while (true) {
+            long now = System.nanoTime();
+            long remaining = lease.remaining().toNanos();
+            if (remaining == 0) {
+                return now - deadline < 0 ? now : deadline;
+            }
+            if (now - from >= work || over) {
+                return now;
+            }
+            deadline = now + remaining;
+            LockSupport.parkNanos(Math.min(from + work - now, POLL_NANOS));
         }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.Lease;
+import io.distributedlock.LockInfo;
 import io.distributedlock.LockRequest;
 import io.distributedlock.engine.LockEngine;
 import io.distributedlock.spi.LockBackend;
@@ -66,6 +67,11 @@ class EtcdClusterTests {
 
             two.acquire(LockRequest.of("new " + member)).close();
             assertThat(held.isHeld()).isTrue();
+            LockInfo stored =
+                    await().atMost(LONG).ignoreExceptions().until(() -> two.inspect(request.name()), info -> true);
+            assertThat(stored.holders())
+                    .extracting(LockInfo.Holder::fencingToken)
+                    .containsExactly(held.fencingToken());
             assertThat(waiting).isNotDone();
             held.close();
             try (Lease next = waiting.get(1, TimeUnit.MINUTES)) {

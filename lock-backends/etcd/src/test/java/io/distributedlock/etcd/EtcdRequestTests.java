@@ -13,13 +13,17 @@ import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,6 +40,7 @@ class EtcdRequestTests {
     static final EtcdServerExtension etcd = EtcdServerExtension.any();
 
     private final Map<String, Integer> requests = new ConcurrentHashMap<>();
+    private final Queue<String> messages = new ConcurrentLinkedQueue<>();
     private final LockBackend one = backend(new Counter());
     private final LockBackend two = backend();
 
@@ -47,7 +52,13 @@ class EtcdRequestTests {
             if (!"LeaseKeepAlive".equals(name)) { // by time, not by lock
                 requests.merge(String.valueOf(name), 1, Integer::sum);
             }
-            return next.newCall(method, options);
+            return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
+                @Override
+                public void sendMessage(Q message) {
+                    messages.add(String.valueOf(message));
+                    super.sendMessage(message);
+                }
+            };
         }
     }
 
@@ -99,13 +110,35 @@ class EtcdRequestTests {
     void contended() throws Exception {
         LockClaim holder = claim("taken");
         get(two.acquire(holder));
+        long start = System.nanoTime();
         CompletableFuture<Optional<LockGrant>> waiting = one.acquire(claim("taken"));
         await().until(() -> requests.containsKey("Watch"));
 
         get(two.release(holder, Duration.ZERO));
 
         assertThat(get(waiting)).isPresent();
-        requests.remove("Range"); // on a slow machine it looks for itself
+        // A waiting claim polls every two seconds, which only a slow machine reaches here.
+        long polls = Duration.ofNanos(System.nanoTime() - start).toSeconds() / 2;
+        assertThat(requests.getOrDefault("Range", 0)).isLessThanOrEqualTo((int) polls);
+        requests.remove("Range");
         assertThat(requests).isEqualTo(Map.of("Txn", 1, "Watch", 1));
+    }
+
+    @Test
+    @DisplayName("never read from a member that may lag")
+    void readsAreLinearizable() throws Exception {
+        LockClaim claim = claim("read");
+        LockGrant grant = get(one.acquire(claim)).orElseThrow();
+        get(one.acquire(claim));
+        get(one.acquire(claim("read").withWaitTime(Duration.ZERO)));
+        get(one.renew(List.of(grant)));
+        get(one.leaveNote("read", grant.token(), "page 7"));
+        get(one.inspect("read"));
+        get(one.forceRelease("read"));
+        get(one.release(claim, Duration.ZERO));
+
+        assertThat(messages)
+                .anyMatch(message -> message.contains("request_range"))
+                .noneMatch(message -> message.contains("serializable: true"));
     }
 }

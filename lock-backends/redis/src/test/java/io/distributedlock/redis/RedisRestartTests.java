@@ -3,6 +3,7 @@ package io.distributedlock.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.distributedlock.Lease;
+import io.distributedlock.LockBackendException;
 import io.distributedlock.LockRequest;
 import io.distributedlock.engine.LockEngine;
 import io.distributedlock.testserver.RedisServerExtension;
@@ -34,6 +35,14 @@ class RedisRestartTests extends ClosingTests {
         }
     }
 
+    private static void jobUnlessRedisIsDown(LockEngine instance, String name) {
+        try {
+            job(instance, name);
+        } catch (LockBackendException down) {
+            // The only failure that an outage may cause: no other job wants this lock.
+        }
+    }
+
     @ParameterizedTest
     @EnumSource
     void noJobFailsOnceRedisIsBack(ClientKind client) {
@@ -43,10 +52,12 @@ class RedisRestartTests extends ClosingTests {
                 .map(backend -> closedAfterTheTest(LockEngine.builder(backend).build()))
                 .toList();
         AtomicBoolean isBack = new AtomicBoolean();
+        Queue<CompletableFuture<Void>> loadJobs = new ConcurrentLinkedQueue<>();
         CompletableFuture<Void> load = CompletableFuture.runAsync(() -> {
             for (int i = 0; !isBack.get(); i++) {
                 String name = "load-" + i;
-                CompletableFuture.runAsync(() -> job(instances.get(name.hashCode() & 1), name));
+                loadJobs.add(CompletableFuture.runAsync(
+                        () -> jobUnlessRedisIsDown(instances.get(name.hashCode() & 1), name)));
                 pass(BETWEEN_JOBS);
             }
         });
@@ -67,6 +78,7 @@ class RedisRestartTests extends ClosingTests {
         isBack.set(true);
 
         assertThat(load).succeedsWithin(PATIENCE);
+        assertThat(loadJobs).isNotEmpty().allSatisfy(job -> assertThat(job).succeedsWithin(PATIENCE));
         assertThat(failures).isEmpty();
     }
 }

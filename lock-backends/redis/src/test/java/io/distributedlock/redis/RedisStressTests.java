@@ -9,6 +9,7 @@ import io.distributedlock.LockRequest;
 import io.distributedlock.engine.LockEngine;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
+import io.distributedlock.testkit.FaultyLockBackend;
 import io.distributedlock.testkit.HistoryChecker;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,7 +83,8 @@ class RedisStressTests extends AbstractRedisTests {
         WAITER_DIED,
         WITHDRAWN,
         HOLDER_DIED,
-        HOLDER_STALLED
+        HOLDER_STALLED,
+        DEADLINE_REACHED
     }
 
     private final HistoryChecker history = new HistoryChecker();
@@ -100,7 +102,8 @@ class RedisStressTests extends AbstractRedisTests {
         for (Event event : Event.values()) {
             events.put(event, new AtomicInteger());
         }
-        ExecutorService threads = Executors.newFixedThreadPool(WORKERS + LEASES_OF_ENGINES.size() * CALLERS_OF_EACH);
+        ExecutorService threads =
+                Executors.newFixedThreadPool(WORKERS + LEASES_OF_ENGINES.size() * CALLERS_OF_EACH + 1);
         List<LossyClient> clients = new ArrayList<>();
         for (int i = 0; i < CLIENTS; i++) {
             clients.add(unreliable(closedAfterTheTest(new LossyClient(redis)), new Random(seed + i)));
@@ -120,6 +123,8 @@ class RedisStressTests extends AbstractRedisTests {
                 workers.add(CompletableFuture.runAsync(() -> call(engine, random), threads));
             }
         }
+        LockEngine slow = withSlowRepliesAndNoRenewals();
+        workers.add(CompletableFuture.runAsync(() -> outliveLeases(slow, new Random(seed - 1)), threads));
         CompletableFuture<Void> all = CompletableFuture.allOf(workers.toArray(CompletableFuture[]::new));
         threads.shutdown();
 
@@ -138,8 +143,41 @@ class RedisStressTests extends AbstractRedisTests {
         System.out.printf("%d grants believed, %s to engines, %s%n", history.size(), grantsOfEngines, events);
         assertThat(history.size()).isGreaterThanOrEqualTo(GRANTS);
         assertThat(grantsOfEngines.get()).isBetween(GRANTS / 20, history.size() - GRANTS / 20);
-        assertThat(events).allSatisfy((event, count) -> assertThat(count.get()).isGreaterThan(10));
+        assertThat(events)
+                .allSatisfy((event, count) -> assertThat(count.get())
+                        .as("%s", event)
+                        .isGreaterThan(event == Event.DEADLINE_REACHED ? 0 : 10));
         await().untilAsserted(() -> assertThat(redis.stored.leftovers()).isEmpty());
+    }
+
+    private LockEngine withSlowRepliesAndNoRenewals() {
+        FaultyLockBackend backend = closedAfterTheTest(new FaultyLockBackend(redis.backend()));
+        backend.delayReplies(LEASE.dividedBy(3));
+        backend.inject(FaultyLockBackend.Operation.RENEW, FaultyLockBackend.Fault.NOT_SENT);
+        return closedAfterTheTest(
+                LockEngine.builder(backend).leaseTime(LEASE.multipliedBy(2)).build());
+    }
+
+    /** Holds each lock up to its deadline. If that was counted from the reply, the next holder gets the lock before it. */
+    private void outliveLeases(LockEngine engine, Random random) {
+        while (grants.get() < GRANTS) {
+            ask(engine, LockRequest.of("lock-" + random.nextInt(LOCKS)).waitTime(LONGEST_LEASE))
+                    .ifPresent(lease -> {
+                        try (lease) {
+                            long from = System.nanoTime();
+                            long deadline = from + lease.remaining().toNanos();
+                            while (deadline - System.nanoTime() > 0) {
+                                LockSupport.parkNanos(deadline - System.nanoTime());
+                            }
+                            if (deadline != from) {
+                                count(Event.DEADLINE_REACHED);
+                                history.record(
+                                        new HistoryChecker.Hold(lease.name(), lease.fencingToken(), from, deadline));
+                            }
+                        }
+                    });
+            LockSupport.parkNanos(3 * LEASE.toNanos()); // leaves the locks to the others for most of the time
+        }
     }
 
     private LossyClient unreliable(LossyClient client, Random random) {

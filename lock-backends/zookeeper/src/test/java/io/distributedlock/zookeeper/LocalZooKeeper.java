@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.server.ContainerManager;
@@ -37,6 +38,7 @@ final class LocalZooKeeper implements AutoCloseable {
     private final Path directory;
     private final int tickMillis;
     private final Map<String, Integer> requests = new ConcurrentHashMap<>();
+    private final Map<Long, List<String>> recorded = new ConcurrentHashMap<>();
     private volatile boolean full;
     private int port;
     private ZooKeeperServer server;
@@ -54,6 +56,10 @@ final class LocalZooKeeper implements AutoCloseable {
             public void submitRequestNow(Request request) {
                 if (!NOT_OURS.contains(request.type)) {
                     requests.merge(Request.op2String(request.type), 1, Integer::sum);
+                    List<String> ofSession = recorded.get(request.sessionId);
+                    if (ofSession != null) {
+                        ofSession.add(Request.op2String(request.type));
+                    }
                 }
                 super.submitRequestNow(request);
             }
@@ -139,6 +145,18 @@ final class LocalZooKeeper implements AutoCloseable {
         Map<String, Integer> since = new TreeMap<>();
         requests.keySet().forEach(kind -> since.put(kind, requests.remove(kind)));
         return since;
+    }
+
+    /** Returns a live list of the kinds of requests that a session sends from now on, in their order. */
+    List<String> record(long session) {
+        List<String> kinds = new CopyOnWriteArrayList<>();
+        recorded.put(session, kinds);
+        return kinds;
+    }
+
+    /** Drops all watches without telling their clients, whose notifications are then lost. */
+    void dropWatches() {
+        connections.getConnections().forEach(tree()::removeCnxn);
     }
 
     int watches() {

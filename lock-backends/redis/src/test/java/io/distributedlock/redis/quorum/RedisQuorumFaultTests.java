@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -190,10 +191,12 @@ class RedisQuorumFaultTests extends ClosingTests {
         for (int i = 0; i < 6; i++) {
             RedisQuorumLockBackend backend = i % 2 == 0 ? one : two;
             String name = "lock-" + i % 3;
+            // One lock is held for longer than its lease, so that every restart falls into a hold.
+            Duration work = i % 3 == 0 ? LONGEST_LEASE.plusSeconds(1) : Duration.ofMillis(1);
             callers.add(CompletableFuture.runAsync(
                     () -> {
                         while (!ended.get()) {
-                            takeTurn(backend, name, history, failures);
+                            takeTurn(backend, name, work, ended, history, failures);
                         }
                     },
                     task -> new Thread(task).start()));
@@ -218,6 +221,9 @@ class RedisQuorumFaultTests extends ClosingTests {
         history.verify();
         System.out.printf("%d grants while nodes were restarted, %d calls failed%n", history.size(), failures.get());
         assertThat(history.size()).isGreaterThan(100);
+        assertThat(failures)
+                .as("failed calls, although a majority was always up")
+                .hasValueLessThan(history.size() / 10);
     }
 
     private void save(int node) {
@@ -226,22 +232,43 @@ class RedisQuorumFaultTests extends ClosingTests {
         }
     }
 
-    @SuppressWarnings("ThreadPriorityCheck") // others get their chance to come in
     private static void takeTurn(
-            RedisQuorumLockBackend backend, String name, HistoryChecker history, AtomicInteger failures) {
+            RedisQuorumLockBackend backend,
+            String name,
+            Duration work,
+            AtomicBoolean ended,
+            HistoryChecker history,
+            AtomicInteger failures) {
         LockClaim claim = claim(name, LONGEST_LEASE, LONG);
         try {
             LockGrant grant = backend.acquire(claim).join().orElseThrow();
             long from = System.nanoTime();
-            Thread.yield();
-            long end = grant.validFromNanos() + grant.lease().toNanos();
-            if (end - System.nanoTime() > 0) { // otherwise this machine was busy for longer than the lease
-                history.record(new HistoryChecker.Hold(name, grant.token(), from, System.nanoTime()));
+            long to = hold(backend, grant, from + work.toNanos(), ended);
+            if (to - from > 0) { // otherwise this machine was busy for longer than the lease
+                history.record(new HistoryChecker.Hold(name, grant.token(), from, to));
             }
         } catch (RuntimeException e) {
             failures.incrementAndGet();
         } finally {
             backend.release(claim, Duration.ZERO).exceptionally(failed -> false).join();
+        }
+    }
+
+    /** Works and renews until {@code end}. Returns when the work ended, or the deadline of the lease if that was earlier. */
+    private static long hold(RedisQuorumLockBackend backend, LockGrant grant, long end, AtomicBoolean ended) {
+        long deadline = grant.validFromNanos() + grant.lease().toNanos();
+        while (true) {
+            LockSupport.parkNanos(Math.min(end - System.nanoTime(), LONGEST_LEASE.toNanos() / 3));
+            long now = System.nanoTime();
+            if (now - deadline >= 0) {
+                return deadline;
+            }
+            if (now - end >= 0 || ended.get()) {
+                return now;
+            }
+            if (backend.renew(List.of(grant)).join().get(0) instanceof Renewal.Renewed renewed) {
+                deadline = renewed.validFromNanos() + renewed.lease().toNanos();
+            }
         }
     }
 }

@@ -96,9 +96,12 @@ class ScriptBatchTests extends AbstractRedisTests {
         LockClaim second = claim("a", LONG, LONG);
         CompletableFuture<Object> granted = claimed(batch, first);
         CompletableFuture<Object> queued = claimed(batch, second);
+        // A batch for a single lock does not read ahead.
+        CompletableFuture<Object> other = claimed(batch, claim("b", LONG, LONG));
 
         send(batch);
 
+        assertThat(tokenOf(other)).isPositive();
         assertThat(tokenOf(granted)).isPositive();
         assertThat(queued.join()).asString().startsWith("queued ");
         assertThat(redis.stored.isHeldBy(first)).isTrue();
