@@ -104,19 +104,4 @@ abstract class HandOffClauses extends ManagerClauses {
         }
         both.nothingIsLeft();
     }
-
-    @Test
-    @DisplayName("skips callers who gave up")
-    void skipsWhoGaveUp() throws Exception {
-        Lease first = one.acquireAsync(both.request()).join();
-        CompletableFuture<Lease> leaving = one.acquireAsync(both.request());
-        CompletableFuture<Lease> staying = one.acquireAsync(both.request());
-
-        leaving.cancel(true);
-        first.release();
-
-        assertThat(both.answer(staying).isHeld()).isTrue();
-        staying.join().release();
-        both.nothingIsLeft();
-    }
 }

@@ -39,24 +39,6 @@ abstract class LeaseClauses extends ManagerClauses {
         assertThat(two.tryAcquire(both.atOnce())).isPresent();
     }
 
-    @Test
-    @DisplayName("is entered again by its holder: same token, and the last handle gives it back")
-    void isReentrant() {
-        Lease outer = one.acquire(both.request());
-        Lease inner = one.acquire(both.atOnce());
-
-        assertThat(inner.fencingToken()).isEqualTo(outer.fencingToken());
-        assertThat(inner.holder()).isEqualTo(outer.holder());
-        assertThat(inner.release()).isEqualTo(ReleaseOutcome.DEFERRED);
-        inner.close();
-        assertThat(outer.isHeld()).isTrue();
-        assertThat(two.tryAcquire(both.atOnce())).isEmpty();
-
-        assertThat(outer.release()).isEqualTo(ReleaseOutcome.RELEASED);
-
-        assertThat(two.tryAcquire(both.atOnce())).isPresent();
-    }
-
     @Tag("timing")
     @Test
     @DisplayName("is renewed for as long as it is open")

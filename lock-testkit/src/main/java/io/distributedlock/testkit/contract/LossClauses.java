@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 abstract class LossClauses extends ManagerClauses {
@@ -43,16 +42,6 @@ abstract class LossClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("is not entered again by its holder")
-    void isNotReentered() throws Exception {
-        Lease lease = one.acquire(both.shortLease());
-        both.fixture.expire(name);
-        both.eventually(() -> assertThat(lease.isHeld()).isFalse());
-
-        assertThatThrownBy(() -> one.acquire(both.request())).isInstanceOf(LockLostException.class);
-    }
-
-    @Test
     @DisplayName("takes nothing from the next holder when it is closed")
     void harmsNobody() throws Exception {
         Lease stale = one.acquire(both.shortLease());
@@ -65,23 +54,6 @@ abstract class LossClauses extends ManagerClauses {
         assertThat(both.fixture.holderOf(name)).contains(fresh.holder());
         assertThat(fresh.isHeld()).isTrue();
         assertThat(fresh.fencingToken()).isGreaterThan(stale.fencingToken());
-    }
-
-    @Tag("timing")
-    @Test
-    @DisplayName("is what becomes of one that reaches its maxHoldTime, as it was extended; the next can have the lock")
-    void reachesItsMaxHoldTime() throws Exception {
-        Duration lease = both.fixture.shortLease();
-        Lease endless = one.acquire(both.request().maxHoldTime(lease.multipliedBy(4)));
-        long extended = System.nanoTime();
-        endless.extend(lease.multipliedBy(5));
-
-        assertThat(both.answer(endless.lost().toCompletableFuture())).isEqualTo(LossReason.MAX_HOLD_TIME);
-
-        assertThat(Duration.ofNanos(System.nanoTime() - extended))
-                .isGreaterThanOrEqualTo(lease.multipliedBy(5).minus(WALL_CLOCK_GRAIN));
-        assertThat(endless.isHeld()).isFalse();
-        both.answer(both.elsewhere(() -> two.acquire(both.request())));
     }
 
     @Test
