@@ -30,6 +30,11 @@ class JdbcFixture implements BackendFixture {
     }
 
     @Override
+    public boolean mustKeepNotes() {
+        return true;
+    }
+
+    @Override
     public LockBackend one() {
         return one;
     }

@@ -48,6 +48,11 @@ class MongoFixture implements BackendFixture {
     }
 
     @Override
+    public boolean mustKeepNotes() {
+        return true;
+    }
+
+    @Override
     public LockBackend one() {
         return one;
     }
