@@ -3,6 +3,7 @@ package io.distributedlock.zookeeper;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,8 @@ final class LocalZooKeeper implements AutoCloseable {
         System.setProperty("zookeeper.digest.enabled", "false");
     }
 
+    private static final String PROOF = "proof";
+
     private final Path directory;
     private final int tickMillis;
     private final Map<String, Integer> requests = new ConcurrentHashMap<>();
@@ -55,7 +58,7 @@ final class LocalZooKeeper implements AutoCloseable {
             @Override
             public void submitRequestNow(Request request) {
                 if (!NOT_OURS.contains(request.type)) {
-                    requests.merge(Request.op2String(request.type), 1, Integer::sum);
+                    requests.merge(isProof(request) ? PROOF : Request.op2String(request.type), 1, Integer::sum);
                     List<String> ofSession = recorded.get(request.sessionId);
                     if (ofSession != null) {
                         ofSession.add(Request.op2String(request.type));
@@ -142,6 +145,27 @@ final class LocalZooKeeper implements AutoCloseable {
 
     /** Returns how many requests of each kind have come since the last call. */
     Map<String, Integer> requests() {
+        Map<String, Integer> since = takeRequests();
+        Integer proofs = since.remove(PROOF);
+        if (proofs != null) {
+            since.merge("delete", proofs, Integer::sum);
+        }
+        return since;
+    }
+
+    /** As {@link #requests}, without the deletes by which a holder proves its session: how many there are depends on the time taken. */
+    Map<String, Integer> requestsWithoutProofs() {
+        Map<String, Integer> since = takeRequests();
+        since.remove(PROOF);
+        return since;
+    }
+
+    private static boolean isProof(Request request) {
+        return request.type == OpCode.delete
+                && new String(request.readRequestBytes(), StandardCharsets.ISO_8859_1).contains("/#/#");
+    }
+
+    private Map<String, Integer> takeRequests() {
         Map<String, Integer> since = new TreeMap<>();
         requests.keySet().forEach(kind -> since.put(kind, requests.remove(kind)));
         return since;

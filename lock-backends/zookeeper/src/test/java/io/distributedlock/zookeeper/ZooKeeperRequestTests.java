@@ -68,7 +68,7 @@ class ZooKeeperRequestTests {
             release(one, grant(one, claim(LOCK)).claim());
         }
 
-        assertThat(server.requests()).isEqualTo(Map.of("create2", 10, "getChildren2", 10, "delete", 10));
+        assertThat(server.requestsWithoutProofs()).isEqualTo(Map.of("create2", 10, "getChildren2", 10, "delete", 10));
     }
 
     @Test
@@ -80,11 +80,12 @@ class ZooKeeperRequestTests {
 
         LockClaim claim = claim(LOCK);
         grant(one, claim);
-        assertThat(server.requests()).isEqualTo(Map.of("createContainer", 1, "create2", 1, "getChildren2", 1));
+        assertThat(server.requestsWithoutProofs())
+                .isEqualTo(Map.of("createContainer", 1, "create2", 1, "getChildren2", 1));
         release(one, claim);
 
         await().untilAsserted(() -> assertThat(server.children(base)).isEmpty());
-        assertThat(server.requests()).isEqualTo(Map.of("delete", 2));
+        assertThat(server.requestsWithoutProofs()).isEqualTo(Map.of("delete", 2));
     }
 
     @Test
@@ -111,7 +112,7 @@ class ZooKeeperRequestTests {
 
         List<Waiting> queue = queue(waiters);
 
-        Map<String, Integer> requests = server.requests();
+        Map<String, Integer> requests = server.requestsWithoutProofs();
         // Each instance creates the lock's node once, whether it exists or not.
         assertThat(requests.getOrDefault("createContainer", 0)).isLessThan(all.size());
         requests.remove("createContainer");
@@ -124,7 +125,7 @@ class ZooKeeperRequestTests {
             last = token;
             assertThat(waiting.release()).isTrue();
         }
-        assertThat(server.requests()).isEqualTo(Map.of("delete", 1, "multi", waiters));
+        assertThat(server.requestsWithoutProofs()).isEqualTo(Map.of("delete", 1, "multi", waiters));
     }
 
     @Test
@@ -170,7 +171,10 @@ class ZooKeeperRequestTests {
 
         assertThat(get(waiting.result()).orElseThrow().validFromNanos() - before)
                 .isNotNegative();
-        assertThat(server.requests()).isEqualTo(Map.of("delete", 2));
+        // The release and the proof; on a slow machine, a heartbeat of the first holder, too.
+        assertThat(server.requests())
+                .containsOnlyKeys("delete")
+                .hasEntrySatisfying("delete", count -> assertThat(count).isBetween(2, 3));
     }
 
     @Test
@@ -184,7 +188,7 @@ class ZooKeeperRequestTests {
         assertThat(queue.get(2).release()).isFalse();
 
         await().until(() -> watches(queue.get(3), path(queue.get(1))));
-        assertThat(server.requests()).isEqualTo(Map.of("delete", 1, "getData", 1, "checkWatches", 1));
+        assertThat(server.requestsWithoutProofs()).isEqualTo(Map.of("delete", 1, "getData", 1, "checkWatches", 1));
         assertThat(queue.get(3).result()).isNotDone();
         release(one, holder);
         queue.get(0).token();
