@@ -43,7 +43,9 @@ final class Link {
         long there = latency();
         if (there == LOST) {
             if (dice.nextBoolean()) {
-                simulation.scheduler.after(dice.nextLong(SLOWEST), request::get);
+                simulation.scheduler.after(dice.nextLong(SLOWEST), () -> {
+                    T unused = request.get();
+                });
             }
             host.park(dice.nextLong(100 * MILLIS));
             throw new IOException("no reply");

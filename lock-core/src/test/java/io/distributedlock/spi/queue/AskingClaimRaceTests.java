@@ -33,7 +33,6 @@ class AskingClaimRaceTests {
                     "order:42", "holder", Duration.ofSeconds(15), new HolderInfo("test", "instance", "thread"))
             .withWaitTime(Duration.ofSeconds(5));
     private static final LockGrant GRANT = new LockGrant(CLAIM, 7, 1, 0, CLAIM.leaseTime());
-    private static final IOException LOST = new IOException("no reply");
 
     /** The first five are replies to the request that is under way. */
     enum Event {
@@ -134,7 +133,7 @@ class AskingClaimRaceTests {
                     happen(Event.TAKEN);
                 }
                 case GONE -> firstRequest().complete(new Reply.Gone());
-                case FAILURE -> firstRequest().completeExceptionally(LOST);
+                case FAILURE -> firstRequest().completeExceptionally(new IOException("no reply"));
                 case GRANT_BY_MESSAGE -> granted(GRANT);
                 case NOTIFICATION -> look(CLAIM.holder());
                 case RELEASE -> release(CLAIM, Duration.ZERO);
