@@ -48,7 +48,7 @@ final class RecordedJobProcess {
         @Bean
         ThreadPoolTaskScheduler taskScheduler(@Value("${late:false}") boolean late) {
             ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();
-            scheduler.setClock(Clock.offset(Clock.systemDefaultZone(), Duration.ofMillis(late ? -700 : 0)));
+            scheduler.setClock(Clock.offset(Clock.systemUTC(), Duration.ofMillis(late ? -700 : 0)));
             return scheduler;
         }
     }

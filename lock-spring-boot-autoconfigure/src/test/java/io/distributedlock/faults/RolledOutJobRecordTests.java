@@ -24,7 +24,7 @@ class RolledOutJobRecordTests {
     @RegisterExtension
     static final RedisServerExtension redis = RedisServerExtension.any();
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(120);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final String namespace = UUID.randomUUID().toString();
 

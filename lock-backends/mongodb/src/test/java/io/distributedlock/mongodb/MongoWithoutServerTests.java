@@ -27,7 +27,7 @@ class MongoWithoutServerTests {
 
     @BeforeEach
     void open() throws IOException {
-        socket = new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"));
+        socket = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
         client = MongoClients.create(
                 "mongodb://user:secret@127.0.0.1:%d/?w=1&journal=false&readPreference=secondary&readConcernLevel=local"
                         .formatted(socket.getLocalPort()));
