@@ -38,6 +38,7 @@ final class MessageBackend extends SimulatedBackends.Asking {
         long sent = host.nanoTime();
         return host.link
                 .send(() -> Map.entry(store.micros(), store.acquire(this, claim)))
+                .whenComplete((reply, failure) -> lastReplies.remove(claim.holder()))
                 .thenApply(reply -> {
                     if (reply.getValue().isEmpty()) {
                         return new Reply.Gone();

@@ -38,6 +38,23 @@ class QueuedClaimTests {
     }
 
     @Test
+    void aHandOffIsNotDatedByAReplyFromBeforeAFailure() {
+        queued(at(100), 1_000);
+        claim.failed();
+
+        assertThat(claim.received(message(3_000), at(2_900))).isEmpty();
+    }
+
+    @Test
+    void aHandOffThatIsShorterThanTheMinHoldTimeIsNotUsed() {
+        QueuedClaim job = new QueuedClaim(terms.withMinHold(Duration.ofSeconds(30)), "inbox", t0);
+        job.sending(at(100));
+        job.queued(taken(InQueue.NEW, 1_000));
+
+        assertThat(job.received(message(3_000), at(2_900))).isEmpty();
+    }
+
+    @Test
     void aHandOffWhoseLeaseIsOverIsNotUsed() {
         queued(at(100), 1_000);
 
