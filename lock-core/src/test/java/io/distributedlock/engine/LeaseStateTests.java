@@ -220,6 +220,24 @@ class LeaseStateTests {
     }
 
     @Test
+    void renewalIsNotSentAgainWhileItsReplyIsDue() {
+        assertThat(lease.next(at(ofSeconds(10)))).isEqualTo(LeaseState.Step.RENEW);
+
+        assertThat(lease.next(at(ofSeconds(16)))).isEqualTo(LeaseState.Step.NOTHING);
+        assertThat(lease.next(at(ofSeconds(20)))).isEqualTo(LeaseState.Step.RENEW);
+    }
+
+    @Test
+    void failedRenewalIsRetriedAfterATwentiethOfTheLeaseWithJitter() {
+        LeaseState shorter = new LeaseState(start, ofSeconds(10), start);
+
+        shorter.renewalFailed(at(ofSeconds(4)), 0.25);
+
+        assertThat(shorter.nanosUntilRenewal(at(ofSeconds(4))))
+                .isEqualTo(ofMillis(375).toNanos());
+    }
+
+    @Test
     void firstReasonOfALossCounts() {
         assertThat(lease.lose(LossReason.NOT_HELD)).isTrue();
         assertThat(lease.lose(LossReason.EXPIRED)).isFalse();

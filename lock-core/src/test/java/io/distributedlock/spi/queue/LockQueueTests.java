@@ -9,6 +9,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.distributedlock.spi.LockClaim;
+import io.distributedlock.spi.LockGrant;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -233,6 +234,49 @@ class LockQueueTests {
 
         assertThat(lock.read().of(job.holder()).ends())
                 .isGreaterThan(lock.now() + ofHours(1).minusSeconds(2).toNanos() / 1000);
+    }
+
+    @Test
+    void expiredHolderCanNeitherRenewNorRelease() {
+        lock.ask(writer);
+        long token = lock.tokenOf(writer);
+        lock.pass(LEASE);
+
+        assertThat(lock.read().renew(new LockGrant(writer, token, 1, 0, LEASE), lock.now()))
+                .isFalse();
+        assertThat(lock.read().release(writer, Duration.ZERO, lock.now())).isFalse();
+    }
+
+    @Test
+    void waiterThatKeepsPollingKeepsItsPlace() {
+        LockClaim waiter = writer2.withWaitTime(ofHours(1));
+        lock.ask(writer.withLeaseTime(ofHours(1)));
+        lock.ask(waiter);
+
+        for (int poll = 0; poll < 5; poll++) {
+            lock.pass(ofSeconds(5));
+            assertThat(lock.read().of(waiter.holder()).isOver(lock.now())).isFalse();
+            lock.ask(waiter);
+        }
+    }
+
+    @Test
+    void handOffIncludesTheLockDelay() {
+        lock.ask(writer);
+        lock.ask(writer2.withLockDelay(ofSeconds(30)));
+
+        lock.release(writer);
+
+        assertThat(lock.read().of(writer2.holder()).ends()).isEqualTo(lock.now() + 32_000_000);
+    }
+
+    @Test
+    void recordWithOnlyAWaiterIsNotFreeUntilThatExpires() {
+        lock.ask(writer.withLeaseTime(ofSeconds(1)));
+        lock.ask(writer2);
+
+        assertThat(lock.read().isFree(lock.now() + 2_000_000)).isFalse();
+        assertThat(lock.read().isFree(lock.now() + 60_000_000)).isTrue();
     }
 
     @Test
