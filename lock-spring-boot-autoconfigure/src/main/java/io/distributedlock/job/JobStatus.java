@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastRun on any instance; {@code null} if it never ran, or after an error
  * @param nextDue {@code null} if it is not known, as before the first run at a fixed rate
  * @param underWay whether an instance has the lock for a further run
- * @param overdue whether a run is missing or failed, and none is under way
+ * @param overdue whether a run is missing or failed and none is under way, or a run takes too long
  * @param error why the store does not know; {@code null} if it does
  */
 public record JobStatus(

@@ -1,0 +1,31 @@
+package io.distributedlock.internal.job;
+
+import io.distributedlock.LockCall;
+import io.distributedlock.LockRequest;
+import java.time.Instant;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/** A job's task on this instance, with its scheduler. */
+interface JobRunner {
+
+    /**
+     * A run of this task.
+     *
+     * @param token the fencing token of its lock
+     * @param began when it started
+     */
+    record OwnRun(long token, Instant began) {}
+
+    /** The time on the scheduler's clock. */
+    Instant now();
+
+    /** Holds the last run of this task; empty before the first one. */
+    AtomicReference<@Nullable OwnRun> lastRun();
+
+    /** Runs work on the task's scheduler. */
+    void submit(Runnable work);
+
+    /** Runs the whole task on this thread, and releases the claim, which has been granted the given lock. */
+    void takeOver(Due due, LockRequest lock, LockCall claim);
+}
