@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.support.CronTrigger;
 
 class JobScheduleTests {
 
@@ -69,6 +72,28 @@ class JobScheduleTests {
         Instant again = nightly.next(autumn);
         assertThat(again).isEqualTo("2026-10-25T01:30:00Z");
         assertThat(nightly.due(again.plusSeconds(5))).isEqualTo(again);
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void dueTimesAdvanceWhereClocksGoBackByHalfAnHour() {
+        JobSchedule hourly = JobSchedule.of(new CronTrigger("0 0 * * * *"), ZoneId.of("Australia/Lord_Howe"));
+        Instant time = Instant.parse("2027-04-03T12:00:00Z");
+        for (int i = 0; i < 8; i++) {
+            Instant next = hourly.next(time);
+            assertThat(next).isAfter(time);
+            assertThat(hourly.due(next.plusSeconds(5))).isEqualTo(next);
+            time = next;
+        }
+    }
+
+    @Test
+    void spellingOfTheZoneIsNoChange() {
+        CronTrigger cron = new CronTrigger("0 0 2 * * *");
+
+        assertThat(JobSchedule.of(cron, ZoneId.of("UTC")).fingerprint())
+                .isEqualTo(JobSchedule.of(cron, ZoneId.of("Etc/UTC")).fingerprint())
+                .isNotEqualTo(JobSchedule.of(cron, ZoneId.of("Asia/Tokyo")).fingerprint());
     }
 
     @Test

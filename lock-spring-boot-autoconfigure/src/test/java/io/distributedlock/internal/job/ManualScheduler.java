@@ -37,7 +37,7 @@ final class ManualScheduler implements TaskScheduler {
 
     /** Waits for one-time work, and runs it on this thread. */
     void runNext() {
-        await().atMost(Duration.ofSeconds(30)).pollDelay(Duration.ZERO).until(() -> !submitted.isEmpty());
+        await().atMost(Duration.ofSeconds(30)).pollInterval(Duration.ofMillis(5)).until(() -> !submitted.isEmpty());
         submitted.remove().run();
     }
 
