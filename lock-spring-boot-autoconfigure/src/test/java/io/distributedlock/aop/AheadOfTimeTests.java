@@ -76,6 +76,10 @@ import org.springframework.core.test.tools.CompileWithForkedClassLoader;
 import org.springframework.core.test.tools.TestCompiler;
 import org.springframework.javapoet.ClassName;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
+import io.distributedlock.internal.job.ScheduledJobs;
 import org.springframework.transaction.annotation.Transactional;
 
 /** Applications whose bean definitions are generated at build time, as for a native image. */
@@ -183,6 +187,26 @@ class AheadOfTimeTests {
                     assertThat(steps).containsExactly("lock", "body", "unlock", "lock", "unlock");
                 },
                 beans);
+    }
+
+    @EnableScheduling
+    static class Nightly {
+
+        @Scheduled(cron = "0 0 2 * * *")
+        @ScheduledLock(name = "nightly", takeOver = true)
+        public void run() {}
+    }
+
+    @Test
+    @CompileWithForkedClassLoader
+    void generatedContextRecordsRuns() {
+        run(
+                context -> {
+                    context.getBean(ScheduledTaskHolder.class).getScheduledTasks().forEach(job -> job.getTask().getRunnable().run());
+
+                    assertThat(context.getBean(ScheduledJobs.class).status().get(0).lastRun()).isNotNull();
+                },
+                Nightly.class);
     }
 
     @Test
