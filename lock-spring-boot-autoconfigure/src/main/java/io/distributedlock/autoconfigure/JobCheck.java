@@ -50,24 +50,30 @@ final class JobCheck implements SmartInitializingSingleton {
 
     /** The calls of another processor cannot be told from direct calls. */
     private void checkProcessor(LockedMethod job) {
-        for (Object processor : beans.getBeansOfType(ScheduledAnnotationBeanPostProcessor.class, false, false).values()) {
+        for (Object processor : beans.getBeansOfType(ScheduledAnnotationBeanPostProcessor.class, false, false)
+                .values()) {
             if (processor instanceof JobProcessor) {
                 continue;
             }
             String other = processor.getClass().getName();
             if (job.takesOver()) {
                 throw job.invalid(
-                        "takeOver = true needs the tasks of @EnableScheduling, but a %s schedules them".formatted(other),
+                        "takeOver = true needs the tasks of @EnableScheduling, but a %s schedules them"
+                                .formatted(other),
                         "Remove that bean, or remove takeOver");
             }
-            log.warn("The runs of {} are locked but not recorded, so it will show as overdue: a {} schedules it", job, other);
+            log.warn(
+                    "The runs of {} are locked but not recorded, so it will show as overdue: a {} schedules it",
+                    job,
+                    other);
         }
     }
 
     private void checkStore(LockedMethod job, LockEngine engine) {
         boolean isAutoConfigured = beans.containsBean(LockManagerConfiguration.MANAGER)
                 && beans.getBean(LockManagerConfiguration.MANAGER).equals(engine);
-        LockBackend store = isAutoConfigured ? beans.getBeanProvider(LockBackend.class).getIfUnique() : null;
+        LockBackend store =
+                isAutoConfigured ? beans.getBeanProvider(LockBackend.class).getIfUnique() : null;
         if (lacksNotes.computeIfAbsent(engine, key -> store == null ? probe(engine) : probe(store))) {
             throw job.invalid(
                     "takeOver = true needs a store that remembers the last run, but %s keeps no notes"
@@ -78,7 +84,8 @@ final class JobCheck implements SmartInitializingSingleton {
 
     /** A store without notes says so at once. The reply of others is not awaited. */
     private static boolean probe(LockBackend store) {
-        return isUnsupported(CompletableFuture.completedFuture(PROBE).thenCompose(lock -> store.note(lock, 0))).getNow(false);
+        return isUnsupported(CompletableFuture.completedFuture(PROBE).thenCompose(lock -> store.note(lock, 0)))
+                .getNow(false);
     }
 
     /** An engine does not expose its store, and blocks until that replies. */
@@ -89,6 +96,7 @@ final class JobCheck implements SmartInitializingSingleton {
     }
 
     private static CompletableFuture<Boolean> isUnsupported(CompletableFuture<?> request) {
-        return request.handle((note, failure) -> failure != null && Causes.unwrap(failure) instanceof UnsupportedOperationException);
+        return request.handle(
+                (note, failure) -> failure != null && Causes.unwrap(failure) instanceof UnsupportedOperationException);
     }
 }

@@ -22,6 +22,7 @@ import io.distributedlock.autoconfigure.LockObservationAutoConfiguration;
 import io.distributedlock.autoconfigure.RedisLockAutoConfiguration;
 import io.distributedlock.election.LeaderElection;
 import io.distributedlock.fencing.StaleTokenException;
+import io.distributedlock.internal.job.ScheduledJobs;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 import io.micrometer.tracing.Span;
@@ -79,7 +80,6 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
-import io.distributedlock.internal.job.ScheduledJobs;
 import org.springframework.transaction.annotation.Transactional;
 
 /** Applications whose bean definitions are generated at build time, as for a native image. */
@@ -202,9 +202,15 @@ class AheadOfTimeTests {
     void generatedContextRecordsRuns() {
         run(
                 context -> {
-                    context.getBean(ScheduledTaskHolder.class).getScheduledTasks().forEach(job -> job.getTask().getRunnable().run());
+                    context.getBean(ScheduledTaskHolder.class)
+                            .getScheduledTasks()
+                            .forEach(job -> job.getTask().getRunnable().run());
 
-                    assertThat(context.getBean(ScheduledJobs.class).status().get(0).lastRun()).isNotNull();
+                    assertThat(context.getBean(ScheduledJobs.class)
+                                    .status()
+                                    .get(0)
+                                    .lastRun())
+                            .isNotNull();
                 },
                 Nightly.class);
     }

@@ -32,12 +32,17 @@ final class ManualScheduler implements TaskScheduler {
 
     /** Fires all tasks of an application, as docs/testing.md shows it. */
     static void fire(ApplicationContext application) {
-        application.getBean(ScheduledTaskHolder.class).getScheduledTasks().forEach(job -> job.getTask().getRunnable().run());
+        application
+                .getBean(ScheduledTaskHolder.class)
+                .getScheduledTasks()
+                .forEach(job -> job.getTask().getRunnable().run());
     }
 
     /** Waits for one-time work, and runs it on this thread. */
     void runNext() {
-        await().atMost(Duration.ofSeconds(30)).pollInterval(Duration.ofMillis(5)).until(() -> !submitted.isEmpty());
+        await().atMost(Duration.ofSeconds(30))
+                .pollInterval(Duration.ofMillis(5))
+                .until(() -> !submitted.isEmpty());
         submitted.remove().run();
     }
 

@@ -82,14 +82,23 @@ class WholeTaskTests extends SpringJobFixture {
     @Test
     void takeoverHasAllAdviceAndFailsOnItsOwnScheduler() {
         ManualScheduler slow = new ManualScheduler(DUE);
-        application(Failing.class, Tenant.class, Audit.class).withBean("slow", TaskScheduler.class, () -> slow).run(application -> {
-            standBy(application);
+        application(Failing.class, Tenant.class, Audit.class)
+                .withBean("slow", TaskScheduler.class, () -> slow)
+                .run(application -> {
+                    standBy(application);
 
-            assertThatIllegalStateException().isThrownBy(() -> slow.runUntil(() -> !seen.all.isEmpty())).withMessageContaining("mail server");
-            assertThat(seen.all).containsExactly("audit", "job " + DUE);
-            ScheduledTask task = application.getBean(ScheduledTaskHolder.class).getScheduledTasks().iterator().next();
-            assertThat(task.getTask().getLastExecutionOutcome().throwable()).hasMessageContaining("mail server");
-        });
+                    assertThatIllegalStateException()
+                            .isThrownBy(() -> slow.runUntil(() -> !seen.all.isEmpty()))
+                            .withMessageContaining("mail server");
+                    assertThat(seen.all).containsExactly("audit", "job " + DUE);
+                    ScheduledTask task = application
+                            .getBean(ScheduledTaskHolder.class)
+                            .getScheduledTasks()
+                            .iterator()
+                            .next();
+                    assertThat(task.getTask().getLastExecutionOutcome().throwable())
+                            .hasMessageContaining("mail server");
+                });
     }
 
     @Test
@@ -99,7 +108,8 @@ class WholeTaskTests extends SpringJobFixture {
             seen.all.add("maintenance");
 
             scheduler.runUntil(() -> output.getAll().contains("advice outside its lock skipped"));
-            assertThat(Locking.isFree("job", application.getBean(LockManager.class))).isTrue();
+            assertThat(Locking.isFree("job", application.getBean(LockManager.class)))
+                    .isTrue();
         });
     }
 
@@ -142,7 +152,8 @@ class WholeTaskTests extends SpringJobFixture {
         application(Reactive.class).run(application -> {
             LockManager locks = application.getBean(LockManager.class);
             fireAt(DUE, application);
-            await().until(() -> status(application).lastRun() != null && locks.held().isEmpty());
+            await().until(() ->
+                    status(application).lastRun() != null && locks.held().isEmpty());
 
             fireAt(DUE, application);
             await().until(() -> seen.all.size() > 1 || output.getAll().contains("is not repeated"));
@@ -173,11 +184,13 @@ class WholeTaskTests extends SpringJobFixture {
                 }
             };
             scheduler.now = DUE.plusSeconds(600);
-            application(SpringScheduleTests.Hourly.class).withBean(LockBackend.class, () -> flaky).run(application -> {
-                scheduler.runUntil(() -> !seen.all.isEmpty());
+            application(SpringScheduleTests.Hourly.class)
+                    .withBean(LockBackend.class, () -> flaky)
+                    .run(application -> {
+                        scheduler.runUntil(() -> !seen.all.isEmpty());
 
-                assertThat(seen.all).containsExactly(DUE);
-            });
+                        assertThat(seen.all).containsExactly(DUE);
+                    });
         }
     }
 
