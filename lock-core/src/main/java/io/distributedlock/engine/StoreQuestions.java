@@ -46,18 +46,11 @@ final class StoreQuestions {
         return note(lease.name(), reader).map(LockInfo.Note::text);
     }
 
-    /** Returns false if a later holder has read the note. */
-    boolean leaveNote(ActiveLease lease, String text) {
-        if (!isAlone(lease)) {
-            throw Failures.sharedNote(lease.name());
-        }
-        return leaveNote(lease.name(), lease.token(), text);
-    }
-
     Optional<LockInfo.Note> note(String name, long reader) {
         return ask("read the note of", name, lock -> backend.note(lock, reader));
     }
 
+    /** Returns false if a later holder has read the note. */
     boolean leaveNote(String name, long token, String text) {
         return ask("leave a note at", name, lock -> backend.leaveNote(lock, token, text));
     }

@@ -1,7 +1,5 @@
 package io.distributedlock.recipes.guide;
 
-import io.distributedlock.Lease;
-import io.distributedlock.LockManager;
 import io.distributedlock.LockMode;
 import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.Guarantee;
@@ -112,33 +110,18 @@ class Shop {
         }
     }
 
-    interface Pages {
-
-        int count();
-
-        void load(int page);
-    }
-
     static class Imports {
 
-        private final LockManager locks;
-        private final Pages pages;
+        private final PagedImport pages;
 
-        Imports(LockManager locks, Pages pages) {
-            this.locks = locks;
+        Imports(PagedImport pages) {
             this.pages = pages;
         }
 
         @Scheduled(cron = "0 0 2 * * *", zone = "Europe/Berlin")
         @ScheduledLock(name = "import", takeOver = true)
         public void load() {
-            Lease lease = locks.current("import").orElseThrow();
-            int page = lease.note().map(Integer::parseInt).orElse(0);
-            for (; page < pages.count(); page++) {
-                pages.load(page);
-                lease.leaveNote(String.valueOf(page + 1));
-            }
-            lease.leaveNote("");
+            pages.load();
         }
     }
 
