@@ -3,7 +3,9 @@ package io.distributedlock.sample;
 import io.distributedlock.Lease;
 import io.distributedlock.LockManager;
 import io.distributedlock.annotation.ScheduledLock;
+import io.distributedlock.job.DueTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,12 +37,16 @@ public class Reminders {
         this.eachTakes = eachTakes;
     }
 
-    /** The note beside the lock says which order was the last. Without one, the run begins. */
+    /** The checkpoint holds the due time and the last order. A run ignores that of another due time, which may have failed halfway. */
     @Scheduled(cron = "${sample.reminder-cron}")
     @ScheduledLock(name = "reminders", takeOver = true)
     public void send() throws InterruptedException {
         Lease lease = locks.current("reminders").orElseThrow();
-        long last = lease.note().map(Long::parseLong).orElse(0L);
+        String prefix = DueTime.current().orElseGet(Instant::now) + " ";
+        long last = lease.note()
+                .filter(note -> note.startsWith(prefix))
+                .map(note -> Long.parseLong(note.substring(prefix.length())))
+                .orElse(0L);
         if (last == 0) {
             orders.forgetReminders();
         }
@@ -51,8 +57,7 @@ public class Reminders {
         for (Order order : unpaid) {
             Thread.sleep(eachTakes.toMillis());
             orders.saveReminder(order, instance);
-            lease.leaveNote(String.valueOf(order.id()));
+            lease.leaveNote(prefix + order.id());
         }
-        lease.leaveNote("");
     }
 }

@@ -11,6 +11,9 @@ import java.net.ServerSocket;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -75,10 +78,11 @@ class KilledInstanceTests {
         Shopper atTheFirst = new Shopper(port);
         Process first = startProcess(port, session, cron, "sample.reminder-takes=6s");
         try {
-            await().atMost(SLOW_MACHINE)
+            String checkpoint = await().atMost(SLOW_MACHINE)
                     .ignoreExceptions()
-                    .until(() -> reminders(atTheFirst).contains(String.valueOf(port)));
-            try (Instance second = startWhenOpen(atTheFirst, session, cron, "sample.reminder-takes=1s")) {
+                    .until(() -> checkpoint(atTheFirst), text -> !text.isEmpty());
+            try (Instance second =
+                    startWhenOpen(atTheFirst, session, onlyDueAt(checkpoint), "sample.reminder-takes=1s")) {
                 Shopper atTheSecond = new Shopper(second.port());
 
                 first.destroyForcibly().waitFor();
@@ -92,6 +96,19 @@ class KilledInstanceTests {
         } finally {
             first.destroyForcibly().waitFor();
         }
+    }
+
+    private static String checkpoint(Shopper shopper) throws Exception {
+        return shopper.get("/actuator/locks/reminders")
+                .at("/lockManagers/distributedLockManager/note/text")
+                .asString("");
+    }
+
+    /** However slowly an instance with this schedule starts, the interrupted run is still that of its latest due time. */
+    private static String onlyDueAt(String checkpoint) {
+        ZonedDateTime due =
+                Instant.parse(checkpoint.substring(0, checkpoint.indexOf(' '))).atZone(ZoneId.systemDefault());
+        return "sample.reminder-cron=%d %d %d * * *".formatted(due.getSecond(), due.getMinute(), due.getHour());
     }
 
     /** The instances that sent them, in the order of their work. */
