@@ -1,9 +1,14 @@
 package io.distributedlock.faults;
 
+import static io.distributedlock.faults.JobInstance.TIMEOUT;
+import static io.distributedlock.faults.JobProcess.PAGES;
+import static io.distributedlock.faults.JobProcess.PERIOD;
+import static java.util.Comparator.naturalOrder;
+import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.distributedlock.testserver.ChildJvm;
+import io.distributedlock.faults.JobInstance.Run;
 import io.distributedlock.testserver.Signal;
 import io.distributedlock.testserver.TcpProxy;
 import java.io.IOException;
@@ -13,46 +18,83 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
- * Four instances have one job, which is due every two seconds. They are killed, paused, stopped and cut off, preferably while they
- * run it, and their clocks differ by up to 20 s. Each due time is run once. {@code -Djob.seconds} sets the duration, {@code
- * -Djob.seed} selects other faults, and {@code -Djob.offset=0} lets the clocks agree, to see how long it takes to take a run over.
+ * Instances whose clocks differ by up to 20 s share a job that is due every two seconds. They are killed, paused, stopped and
+ * disconnected, mostly while they run it, and are replaced in rolling restarts. Each due time must be completed once, with all its
+ * pages and under the outer aspect.
+ *
+ * <p>A fault always spares an instance that has seen every open due time, so a lost due time is the library's fault. {@code
+ * -Djob.seconds} sets the duration, {@code -Djob.instances} the number of instances, {@code -Djob.seed} selects other faults, and
+ * {@code -Djob.offset=0} makes the clocks agree.
  */
 @Tag("faults")
 @SuppressWarnings("SystemOut") // it measures, too
 abstract class AbstractJobStormTests {
 
     private static final int SECONDS = Integer.getInteger("job.seconds", 30);
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final int INSTANCES = Integer.getInteger("job.instances", 4);
+    private static final Duration BETWEEN_ROLLING_RESTARTS = Duration.ofSeconds(Math.min(SECONDS * 2 / 3, 60));
 
     /** How many milliseconds a clock may be ahead or behind. */
-    private static final int MOST_OFFSET = Integer.getInteger("job.offset", 10_000);
+    private static final int MAX_OFFSET = Integer.getInteger("job.offset", 10_000);
+
+    /** After so many attempts the library gives a due time up. */
+    private static final int MAX_ATTEMPTS = 3;
+
+    private enum Fault {
+        KILL,
+        PAUSE,
+        STOP,
+        RESET,
+        DISCONNECT,
+        ROLLING_RESTART
+    }
+
+    /** @param run when the call that wrote it began */
+    private record Page(Instant due, int number, String tenant, Instant run, Instant began, Instant ended) {
+
+        static Page of(ResultSet row, int index) throws SQLException {
+            return new Page(
+                    row.getTimestamp("due").toInstant(),
+                    row.getInt("number"),
+                    row.getString("tenant"),
+                    Instant.ofEpochMilli(row.getLong("run")),
+                    row.getTimestamp("began").toInstant(),
+                    row.getTimestamp("ended").toInstant());
+        }
+
+        boolean isLast() {
+            return number == PAGES - 1;
+        }
+    }
 
     private final long seed = Long.getLong("job.seed", 1);
     private final Random random = new Random(seed);
-    private final List<Instance> instances = new ArrayList<>();
-    private final List<Presence> presences = new ArrayList<>();
-    private final List<String> faults = new ArrayList<>();
+    private final List<JobInstance> instances = new ArrayList<>();
+    private final List<Fault> upcoming = new ArrayList<>();
+    private final Map<Fault, Integer> faults = new EnumMap<>(Fault.class);
 
-    /** When an instance may have done its work, but not left the record of it. */
-    private final List<Instant> interruptions = new ArrayList<>();
-
-    /** When an instance was killed while it ran the job. */
-    private final List<Instant> kills = new ArrayList<>();
-
+    private SingleConnectionDataSource connection;
     private JdbcTemplate jdbc;
+
+    /** Due times after this one count. */
+    private Instant start;
 
     /** JDBC URL of the data. */
     abstract String database();
@@ -66,275 +108,255 @@ abstract class AbstractJobStormTests {
     /** How long the store keeps the lock of an instance that is gone. */
     abstract Duration lease();
 
-    private record Run(Instant due, Instant began, Instant ended, Instant clock) {
-
-        static Run of(ResultSet row, int number) throws SQLException {
-            return new Run(time(row, "due"), time(row, "began"), time(row, "ended"), time(row, "clock"));
-        }
-
-        private static Instant time(ResultSet row, String column) throws SQLException {
-            return row.getTimestamp(column).toInstant();
-        }
-
-        /** Due times that pass during a run which takes longer than the period are skipped. */
-        boolean skips(Instant other) {
-            Duration took = Duration.between(began, ended).plusMillis(200);
-            return took.compareTo(JobProcess.PERIOD) >= 0 && other.isAfter(clock.minus(took)) && !other.isAfter(clock);
-        }
-    }
-
-    /** An instance was up all this time. */
-    private record Presence(Duration offset, Instant from, Instant to) {
-
-        /** Whether it saw the due time, and was there for long enough to take its run over. */
-        boolean covers(Instant due, Duration patience) {
-            Instant then = due.minus(offset);
-            return then.isAfter(from) && then.isBefore(to.minus(patience));
-        }
-    }
-
-    private final class Instance {
-
-        private final TcpProxy line;
-        private final Duration offset = Duration.ofMillis(random.nextInt(-MOST_OFFSET, MOST_OFFSET + 1));
-        private ChildJvm process;
-        private Instant resumed = Instant.MIN;
-
-        Instance() throws IOException {
-            line = new TcpProxy(port());
-            start();
-        }
-
-        void start() throws IOException {
-            List<String> arguments = new ArrayList<>(List.of(
-                    "--spring.datasource.url=" + database(),
-                    "--spring.datasource.hikari.maximum-pool-size=2",
-                    "--spring.main.banner-mode=off",
-                    "--logging.level.root=warn",
-                    "--clock.offset=" + offset,
-                    "--lock.namespace=jobs",
-                    "--lock.lease-time=" + lease().toMillis() + "ms",
-                    "--lock.fencing.jdbc.initialize-schema=" + (instances.isEmpty() ? "always" : "never")));
-            arguments.addAll(store(line.port()));
-            process = ChildJvm.start(JobProcess.class, arguments.toArray(String[]::new));
-            resumed = Instant.MIN;
-        }
-
-        boolean isRunning() {
-            List<String> steps = process.lines().stream()
-                    .filter(text -> text.startsWith("RUN ") || text.startsWith("END "))
-                    .toList();
-            return !steps.isEmpty() && steps.get(steps.size() - 1).startsWith("RUN ");
-        }
-
-        /** Since when it has been up without a pause; {@code null} if it still starts. */
-        Instant up() {
-            return process.lines().stream()
-                    .filter(text -> text.startsWith("READY "))
-                    .map(text -> Instant.ofEpochMilli(Long.parseLong(text.substring("READY ".length()))))
-                    .map(ready -> ready.isAfter(resumed) ? ready : resumed)
-                    .findFirst()
-                    .orElse(null);
-        }
-
-        void awaitStart() {
-            await().atMost(PATIENCE).until(() -> up() != null);
-        }
-
-        void isDown() {
-            Instant now = Instant.now();
-            interruptions.add(now);
-            Instant up = up();
-            if (up != null) {
-                presences.add(new Presence(offset, up, now));
-            }
-        }
-
-        void end() throws IOException {
-            process.close();
-            line.close();
-        }
-    }
-
     @BeforeEach
     void startAll() throws IOException {
-        jdbc = new JdbcTemplate(new DriverManagerDataSource(database()));
-        jdbc.execute("drop table if exists run");
+        connection = new SingleConnectionDataSource(database(), true);
+        jdbc = new JdbcTemplate(connection);
+        jdbc.execute("drop table if exists page");
         jdbc.execute("drop table if exists lock_fence");
-        jdbc.execute("create table run (due timestamptz, began timestamptz, ended timestamptz, clock timestamptz)");
-        instances.add(new Instance());
-        instances.get(0).awaitStart(); // it has made the tables
-        for (int i = 1; i < 4; i++) {
-            instances.add(new Instance());
+        jdbc.execute("create table page (due timestamptz, number int, tenant text, run bigint,"
+                + " began timestamptz, ended timestamptz)");
+        startInstance();
+        instances.get(0).awaitStart(); // it has created the tables
+        while (instances.size() < INSTANCES) {
+            startInstance();
         }
-        instances.forEach(Instance::awaitStart);
+        instances.forEach(JobInstance::awaitStart);
+        start = clocks().max(naturalOrder()).orElseThrow();
+    }
+
+    private void startInstance() throws IOException {
+        TcpProxy proxy = new TcpProxy(port());
+        List<String> arguments = new ArrayList<>(List.of(
+                "--spring.datasource.url=" + database(),
+                "--spring.datasource.hikari.maximum-pool-size=2",
+                "--spring.main.banner-mode=off",
+                "--logging.level.root=warn",
+                "--lock.namespace=jobs",
+                "--lock.lease-time=" + lease().toMillis() + "ms",
+                "--lock.fencing.jdbc.initialize-schema=" + (instances.isEmpty() ? "always" : "never")));
+        arguments.addAll(store(proxy.port()));
+        Duration offset = Duration.ofMillis(random.nextInt(-MAX_OFFSET, MAX_OFFSET + 1));
+        instances.add(new JobInstance(proxy, offset, arguments));
     }
 
     @AfterEach
     void endAll() throws IOException {
-        for (Instance instance : instances) {
-            instance.end();
+        for (JobInstance instance : instances) {
+            instance.close();
         }
+        connection.destroy();
     }
 
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
-    void eachDueTimeIsRunOnce() throws Exception {
-        Instant first = Instant.now().plusMillis(MOST_OFFSET);
+    void eachDueTimeIsCompletedOnce() throws Exception {
+        Optional<Instant> end = Optional.empty();
         try {
-            verifyNoneMissed(first, storm());
+            end = Optional.of(storm());
         } finally {
-            verifySafety(first); // a violation replaces any other failure
+            // A violation replaces any other failure. After a timeout, the latest due times may still be under way.
+            verify(end.orElseGet(() -> Instant.now().minus(TIMEOUT.dividedBy(2))));
         }
     }
 
-    /** Returns the time at which all instances were up again. */
-    private Instant storm() throws Exception {
-        Instant end = Instant.now().plusSeconds(SECONDS);
-        while (Instant.now().isBefore(end)) {
-            // A busy machine starts them slowly. With more of them away, there would be little to see.
-            await().atMost(PATIENCE).until(() -> up() >= 3);
-            strike();
-            pass(Duration.ofMillis(1_000 + random.nextInt(3_000)));
+    /** Returns the time up to which due times count. */
+    private Instant storm() throws IOException {
+        Instant deadline = Instant.now().plusSeconds(SECONDS);
+        Instant rollingRestart = Instant.now().plus(BETWEEN_ROLLING_RESTARTS);
+        while (Instant.now().isBefore(deadline)) {
+            if (Instant.now().isBefore(rollingRestart)) {
+                strike(nextFault());
+                JobInstance.pass(Duration.ofMillis(1_000 + random.nextInt(3_000)));
+            } else {
+                restartInTurn(deadline);
+                rollingRestart = Instant.now().plus(BETWEEN_ROLLING_RESTARTS);
+            }
         }
-        instances.forEach(Instance::awaitStart);
-        Instant last = Instant.now();
-        pass(Duration.ofMillis(MOST_OFFSET).plus(patience())); // until the last clock has come there
-        instances.forEach(Instance::isDown);
-        return last;
+        Instant end = clocks().max(naturalOrder()).orElseThrow();
+        // The instance with the latest clock must have had its chance to repeat them.
+        await().atMost(TIMEOUT).until(() -> clocks().allMatch(end::isBefore) && isSettledUntil(end));
+        return end;
     }
 
-    private long up() {
-        return instances.stream().filter(instance -> instance.up() != null).count();
+    /** Each kind of fault occurs once before any is repeated. */
+    private Fault nextFault() {
+        if (upcoming.isEmpty()) {
+            upcoming.addAll(List.of(Fault.PAUSE, Fault.STOP, Fault.RESET, Fault.DISCONNECT));
+            Collections.shuffle(upcoming, random);
+            upcoming.add(0, Fault.KILL);
+        }
+        return upcoming.remove(0);
     }
 
-    private Duration patience() {
-        return lease().multipliedBy(3);
-    }
-
-    private void strike() throws Exception {
-        int fault = random.nextInt(5);
-        Instance instance = random.nextInt(4) == 0 ? instances.get(random.nextInt(instances.size())) : runner();
-        faults.add(String.valueOf(fault));
+    private void strike(Fault fault) throws IOException {
+        // A busy machine starts instances slowly. With more of them down, there would be little to see.
+        await().atMost(TIMEOUT)
+                .until(() -> instances.stream().filter(JobInstance::isUp).count() >= INSTANCES - 1);
+        boolean atRandom = random.nextInt(4) == 0;
+        JobInstance any = instances.get(random.nextInt(INSTANCES));
+        Duration pause = lease().plusMillis(random.nextInt(3_000));
+        JobInstance victim = awaitVictim(atRandom ? List.of(any) : instances, !atRandom);
+        faults.merge(fault, 1, Integer::sum);
         switch (fault) {
-            case 0 -> kill(instance);
-            case 1 -> pause(instance);
-            case 2 -> stop(instance);
-            case 3 -> instance.line.cut();
-            default -> cutOff(instance);
+            case KILL -> victim.restart(Signal.KILL);
+            case PAUSE -> victim.pause(pause);
+            case RESET -> victim.resetConnections();
+            case DISCONNECT -> victim.disconnect(lease().dividedBy(3));
+            case STOP, ROLLING_RESTART -> victim.restart(Signal.TERM);
         }
     }
 
-    /** One that runs the job now. */
-    private Instance runner() {
-        return await().atMost(PATIENCE)
-                .pollInterval(Duration.ofMillis(20))
-                .until(() -> instances.stream().filter(Instance::isRunning).findFirst(), Optional::isPresent)
+    /** Replaces one instance after the other, each as soon as the one before is up. */
+    private void restartInTurn(Instant deadline) throws IOException {
+        faults.merge(Fault.ROLLING_RESTART, 1, Integer::sum);
+        for (JobInstance instance : instances) {
+            await().atMost(TIMEOUT)
+                    .until(() -> Instant.now().isAfter(deadline)
+                            || instances.stream().allMatch(JobInstance::isUp));
+            if (Instant.now().isAfter(deadline)) {
+                return;
+            }
+            awaitVictim(List.of(instance), false).restart(Signal.TERM);
+        }
+    }
+
+    private JobInstance awaitVictim(List<JobInstance> candidates, boolean mustBeRunning) {
+        return await().atMost(TIMEOUT)
+                .pollInterval(Duration.ofMillis(50))
+                .until(
+                        () -> candidates.stream()
+                                .filter(instance -> instance.running()
+                                        .map(this::hasAttemptsLeft)
+                                        .orElse(!mustBeRunning))
+                                .filter(this::isDispensable)
+                                .findFirst(),
+                        Optional::isPresent)
                 .orElseThrow();
     }
 
-    private void kill(Instance instance) throws IOException {
-        instance.isDown();
-        instance.process.send(Signal.KILL);
-        if (instance.isRunning()) {
-            kills.add(Instant.now());
-        }
-        instance.process.close();
-        instance.start();
+    private boolean hasAttemptsLeft(Instant due) {
+        return runs().stream().filter(run -> run.due().equals(due)).count() < MAX_ATTEMPTS;
     }
 
-    private void pause(Instance instance) {
-        instance.isDown();
-        instance.process.send(Signal.STOP);
-        pass(lease().plusMillis(random.nextInt(3_000)));
-        instance.process.send(Signal.CONT);
-        instance.resumed = Instant.now().plusSeconds(1);
+    /** Whether another instance has seen every due time that is still open. */
+    private boolean isDispensable(JobInstance victim) {
+        return instances.stream()
+                .filter(other -> !other.equals(victim))
+                .flatMap(other -> other.healthySince().stream())
+                .min(naturalOrder())
+                .filter(this::isSettledUntil)
+                .isPresent();
     }
 
-    private void stop(Instance instance) throws IOException {
-        instance.isDown();
-        instance.process.send(Signal.TERM);
-        await().atMost(PATIENCE).until(() -> !instance.process.isAlive());
-        instance.process.close();
-        instance.start();
+    private boolean isSettledUntil(Instant end) {
+        Set<Instant> completed = completions(pages()).keySet();
+        List<Run> runs = runs();
+        return dueTimes(end).stream().allMatch(due -> completed.contains(due) || isSkipped(due, runs));
     }
 
-    /** For less than its lease. */
-    private void cutOff(Instance instance) {
-        instance.line.breakDown();
-        pass(lease().dividedBy(3));
-        instance.line.mend();
+    private static boolean isSkipped(Instant due, List<Run> runs) {
+        return runs.stream().anyMatch(run -> run.skips(due));
+    }
+
+    private Stream<Instant> clocks() {
+        return instances.stream().map(JobInstance::clock);
+    }
+
+    private List<Instant> dueTimes(Instant end) {
+        long period = PERIOD.toSeconds();
+        Instant first = Instant.ofEpochSecond(start.getEpochSecond() / period * period + period);
+        return Stream.iterate(first, due -> !due.isAfter(end), due -> due.plus(PERIOD))
+                .toList();
     }
 
     private List<Run> runs() {
-        return jdbc.query("select * from run order by began", Run::of);
+        return instances.stream().flatMap(instance -> instance.runs().stream()).toList();
     }
 
-    private void verifyNoneMissed(Instant first, Instant last) {
+    private List<Page> pages() {
+        return jdbc.query("select * from page order by began", Page::of);
+    }
+
+    /** The commits of the last page of each due time, oldest first. */
+    private static Map<Instant, List<Page>> completions(List<Page> pages) {
+        return pages.stream().filter(Page::isLast).collect(groupingBy(Page::due));
+    }
+
+    private void verify(Instant end) {
+        List<Page> pages = pages();
         List<Run> runs = runs();
-        List<Instant> missed = new ArrayList<>();
-        List<Instant> twice = new ArrayList<>();
-        int due = 0;
-        int skipped = 0;
-        List<Instant> unseen = new ArrayList<>();
-        long seconds = JobProcess.PERIOD.toSeconds();
-        for (long second = first.getEpochSecond() / seconds * seconds + seconds;
-                second <= last.getEpochSecond();
-                second += seconds) {
-            Instant time = Instant.ofEpochSecond(second);
-            List<Run> its = runs.stream().filter(run -> run.due.equals(time)).toList();
-            due++;
-            if (its.isEmpty()) {
-                if (runs.stream().anyMatch(run -> run.skips(time))) {
-                    skipped++;
-                } else if (presences.stream().noneMatch(instance -> instance.covers(time, patience()))) {
-                    unseen.add(time);
-                } else {
-                    missed.add(time);
-                }
-            } else if (its.size() > 1) {
-                twice.add(time);
-            }
-        }
-        List<Long> takeOvers = kills.stream()
-                .flatMap(kill -> runs.stream()
-                        .filter(run -> run.began.isAfter(kill))
-                        .limit(1)
-                        .map(run -> Duration.between(kill, run.began).toMillis()))
-                .sorted()
+        List<Instant> due = dueTimes(end);
+        Map<Instant, List<Page>> completions = completions(pages);
+        List<Instant> notRun =
+                due.stream().filter(time -> !completions.containsKey(time)).toList();
+        List<Instant> twice = due.stream()
+                .filter(time -> completions.getOrDefault(time, List.of()).size() > 1)
                 .toList();
-        String story =
-                "%d due, %d skipped by a long run, no instance for %s, run twice %s, missed %s; next run %s ms after a kill; seed %d, faults %s"
-                        .formatted(due, skipped, unseen, twice, missed, takeOvers, seed, faults);
-        System.out.println(story);
-        assertThat(missed).as(story).isEmpty();
-    }
+        long missing = completions.keySet().stream()
+                .mapToLong(time -> PAGES - distinctPages(pages, time))
+                .sum();
+        long resumed = due.stream()
+                .filter(time ->
+                        runs.stream().filter(run -> run.due().equals(time)).count() > 1)
+                .count();
+        String summary = ("%d due times, %d completed once, %d twice %s, %d not run %s, %d pages missing;"
+                        + " %d due times needed several attempts; seed %d, faults %s")
+                .formatted(
+                        due.size(),
+                        due.size() - twice.size() - notRun.size(),
+                        twice.size(),
+                        twice,
+                        notRun.size(),
+                        notRun,
+                        missing,
+                        resumed,
+                        seed,
+                        faults);
+        System.out.println(getClass().getSimpleName() + ": " + summary);
 
-    private void verifySafety(Instant first) {
-        List<Run> runs = runs();
-        String story = "seed %d, faults %s".formatted(seed, faults);
-        List<Instant> due = runs.stream().map(Run::due).filter(first::isBefore).toList();
-        assertThat(due)
-                .filteredOn(time -> Collections.frequency(due, time) > 1)
-                .as("due times that were run twice; %s", story)
-                .allMatch(time -> wasInterrupted(runs, time));
-        for (int i = 1; i < runs.size(); i++) {
-            assertThat(runs.get(i).began).as("%s; %s", runs.get(i - 1), story).isAfter(runs.get(i - 1).ended);
+        assertThat(missing).as("pages missing; %s", summary).isZero();
+        assertThat(pages)
+                .filteredOn(page -> !page.tenant().equals(JobProcess.TENANT))
+                .as("pages written outside the outer aspect; %s", summary)
+                .isEmpty();
+        for (int i = 1; i < pages.size(); i++) {
+            assertThat(pages.get(i).began())
+                    .as("overlap with %s; %s", pages.get(i - 1), summary)
+                    .isAfter(pages.get(i - 1).ended());
         }
+        assertThat(repeatedWithoutCause(due, runs, completions))
+                .as("undisturbed runs that completed and were run again; %s", summary)
+                .isEmpty();
+        assertThat(notRun)
+                .filteredOn(time -> !isSkipped(time, runs))
+                .as("due times not run, although no long run skipped them; %s", summary)
+                .isEmpty();
+        // A paused instance blocks its successor at the fence for up to 3 s. The rest allows for a busy machine.
+        assertThat(notRun)
+                .as("due times skipped by long runs; %s", summary)
+                .hasSizeLessThanOrEqualTo(2 * faults.getOrDefault(Fault.PAUSE, 0) + Math.max(3, due.size() / 50));
     }
 
-    /** Between its commit and the record of its run, which takes some milliseconds. */
-    private boolean wasInterrupted(List<Run> runs, Instant due) {
+    private static long distinctPages(List<Page> pages, Instant due) {
+        return pages.stream()
+                .filter(page -> page.due().equals(due))
+                .map(Page::number)
+                .distinct()
+                .count();
+    }
+
+    /**
+     * Only a run that was itself disturbed may have committed its last page without recording that it is done. This counts calls
+     * of the method, since the checkpoint would hide a second run from the data.
+     */
+    private static List<Run> repeatedWithoutCause(
+            List<Instant> due, List<Run> runs, Map<Instant, List<Page>> completions) {
         return runs.stream()
-                .filter(run -> run.due.equals(due))
-                .limit(1)
-                .anyMatch(run -> interruptions.stream()
-                        .anyMatch(
-                                then -> Duration.between(run.ended, then).abs().toMillis() < 500));
-    }
-
-    /** Lets time pass: there is no event to wait for. */
-    private static void pass(Duration time) {
-        await().timeout(time.plusSeconds(10)).pollDelay(time).until(() -> true);
+                .filter(run -> due.contains(run.due()) && !run.disturbed())
+                .filter(run -> completions.getOrDefault(run.due(), List.of()).stream()
+                        .anyMatch(page -> page.run().equals(run.began())))
+                .filter(run -> runs.stream().anyMatch(other -> other.repeats(run)))
+                .toList();
     }
 }

@@ -1,6 +1,7 @@
 package io.distributedlock.faults;
 
-import io.distributedlock.annotation.Guarantee;
+import io.distributedlock.Lease;
+import io.distributedlock.LockManager;
 import io.distributedlock.annotation.LockClient;
 import io.distributedlock.annotation.ScheduledLock;
 import io.distributedlock.autoconfigure.FencingJdbcAutoConfiguration;
@@ -8,13 +9,21 @@ import io.distributedlock.autoconfigure.JdbcLockAutoConfiguration;
 import io.distributedlock.autoconfigure.LockAutoConfiguration;
 import io.distributedlock.autoconfigure.RedisLockAutoConfiguration;
 import io.distributedlock.autoconfigure.ZooKeeperLockAutoConfiguration;
+import io.distributedlock.fencing.Fence;
 import io.distributedlock.job.DueTime;
+import io.distributedlock.recipes.guide.PagedImport;
 import java.sql.Timestamp;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
+import org.aspectj.lang.ProceedingJoinPoint;
+import org.aspectj.lang.annotation.Around;
+import org.aspectj.lang.annotation.Aspect;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
@@ -31,20 +40,26 @@ import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfigu
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * One instance of {@link AbstractJobStormTests}, whose scheduler has a clock of its own. Its job writes a row for each run. It prints
- * {@code READY} with the time, and {@code RUN} and {@code END} around the work.
+ * One instance of {@link AbstractJobStormTests}, whose scheduler has its own clock. Its job is the guide's {@link PagedImport}. It
+ * prints {@code READY}, {@code RUN} and {@code END} with the real time, and {@code LOST} if a run loses its lock.
  */
 @SuppressWarnings("SystemOut") // the test reads the output
 final class JobProcess {
 
     static final Duration PERIOD = Duration.ofSeconds(2);
+    static final int PAGES = 3;
+    static final String TENANT = "acme";
+
+    private static final ThreadLocal<Call> CALL = new ThreadLocal<>();
 
     private JobProcess() {}
 
@@ -64,7 +79,7 @@ final class JobProcess {
         ZooKeeperLockAutoConfiguration.class
     })
     @EnableScheduling
-    @Import(Job.class)
+    @Import({Job.class, Tenants.class, FencedPages.class, PagedImport.class})
     static class Application {
 
         @Bean
@@ -86,30 +101,81 @@ final class JobProcess {
         }
     }
 
+    private record Call(String tenant, long began) {}
+
+    /** Advice outside the lock, which a run that is taken over must pass like any other. */
+    @Aspect
+    @Order(1)
+    static class Tenants {
+
+        @Around("@annotation(scheduled)")
+        Object withTenant(ProceedingJoinPoint job, Scheduled scheduled) throws Throwable {
+            long began = System.currentTimeMillis();
+            CALL.set(new Call(TENANT, began));
+            try {
+                return job.proceed();
+            } finally {
+                CALL.remove();
+                System.out.println("END " + began + " " + System.currentTimeMillis());
+            }
+        }
+    }
+
     static class Job {
 
-        private final JdbcTemplate jdbc;
-        private final Clock clock;
+        private final LockManager locks;
+        private final PagedImport pages;
 
-        Job(JdbcTemplate jdbc, Clock clock) {
-            this.jdbc = jdbc;
-            this.clock = clock;
+        Job(LockManager locks, PagedImport pages) {
+            this.locks = locks;
+            this.pages = pages;
         }
 
-        /** The database knows when its transaction began, which is before it entered the fence. */
-        @Transactional
         @Scheduled(cron = "*/2 * * * * *", zone = "UTC")
-        @ScheduledLock(name = "job", takeOver = true, guarantee = Guarantee.CORRECTNESS)
-        public void run() throws InterruptedException {
-            Instant due = DueTime.current().orElseThrow();
-            System.out.println("RUN " + due);
-            Thread.sleep(ThreadLocalRandom.current().nextInt(50, 400));
+        @ScheduledLock(name = "import", takeOver = true)
+        public void run() {
+            long began = call().began();
+            Lease lease = locks.current("import").orElseThrow();
+            lease.lost().thenRun(() -> System.out.println("LOST " + began));
+            System.out.println("RUN " + began + " " + DueTime.current().orElseThrow() + " " + lease.fencingToken());
+            pages.load();
+        }
+    }
+
+    private static Call call() {
+        return Objects.requireNonNullElseGet(CALL.get(), () -> new Call("none", System.currentTimeMillis()));
+    }
+
+    record FencedPages(LockManager locks, Fence fence, JdbcTemplate jdbc) implements PagedImport.Pages {
+
+        @Override
+        public int count() {
+            return PAGES;
+        }
+
+        /** The database knows when the transaction began, which is before it entered the fence. */
+        @Override
+        public void load(Instant due, int page) {
+            fence.enter("import", locks.current("import").orElseThrow());
+            work();
             jdbc.update(
-                    "insert into run (due, began, ended, clock) values (?, transaction_timestamp(), clock_timestamp(),"
-                            + " ?)",
+                    "insert into page values (?, ?, ?, ?, transaction_timestamp(), clock_timestamp())",
                     Timestamp.from(due),
-                    Timestamp.from(clock.instant()));
-            System.out.println("END " + due);
+                    page,
+                    call().tenant(),
+                    call().began());
+            // A slow commit, so that faults also strike between the checkpoint and the commit.
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void beforeCommit(boolean readOnly) {
+                    work();
+                }
+            });
+        }
+
+        private static void work() {
+            LockSupport.parkNanos(
+                    TimeUnit.MILLISECONDS.toNanos(ThreadLocalRandom.current().nextInt(10, 60)));
         }
     }
 
