@@ -2,9 +2,14 @@ package io.distributedlock.recipes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.distributedlock.Lease;
+import io.distributedlock.LockManager;
+import io.distributedlock.LockRequest;
 import io.distributedlock.annotation.ScheduledLock;
 import io.distributedlock.autoconfigure.JdbcLockAutoConfiguration;
 import io.distributedlock.autoconfigure.LockAutoConfiguration;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.UUID;
 import javax.sql.DataSource;
 import net.javacrumbs.shedlock.core.LockProvider;
@@ -89,6 +94,26 @@ class ShedLockMigrationTests {
         }
     }
 
+    /** Replaces ShedLock's {@code LockingTaskExecutor}. */
+    record InCode(LockManager locks, Invoices invoices) implements Jobs {
+
+        @Override
+        public void sendInvoices() {
+            LockRequest request = LockRequest.of("invoices")
+                    .waitTime(Duration.ZERO)
+                    .maxHoldTime(Duration.ofHours(2))
+                    .minHoldTime(Duration.ofMinutes(1));
+            Optional<Lease> acquired = locks.tryAcquire(request);
+            if (acquired.isPresent()) {
+                try {
+                    invoices.send();
+                } finally {
+                    acquired.get().close();
+                }
+            }
+        }
+    }
+
     private final Invoices invoices = new Invoices();
 
     private final ApplicationContextRunner database = new ApplicationContextRunner()
@@ -133,6 +158,15 @@ class ShedLockMigrationTests {
     void shedLockTableIsNotNeededAfterwards() {
         run(After.class);
         run(After.class);
+        assertThat(invoices.sent()).isEqualTo(1);
+    }
+
+    @Test
+    void lockInCodeSkipsLikeTheLockingTaskExecutor() {
+        database.withUserConfiguration(InCode.class).run(context -> {
+            context.getBean(Jobs.class).sendInvoices();
+            context.getBean(Jobs.class).sendInvoices();
+        });
         assertThat(invoices.sent()).isEqualTo(1);
     }
 }
