@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** A {@link JobProcess} across its restarts: the faults that it suffers, and the runs that it reports. */
 final class JobInstance implements AutoCloseable {
@@ -49,6 +50,7 @@ final class JobInstance implements AutoCloseable {
     private final Duration offset;
     private final List<String> arguments;
     private final List<Run> earlierRuns = new ArrayList<>();
+    private final List<String> earlierLines = new ArrayList<>();
 
     /** Of the current process. */
     private final List<Outage> outages = new ArrayList<>();
@@ -103,6 +105,21 @@ final class JobInstance implements AutoCloseable {
                 .findFirst();
     }
 
+    /** Whether its scheduler has passed this due time without calling the job: it was down, busy or stalled for a whole period. */
+    boolean hasNotFired(Instant due) {
+        Instant from = due.minus(offset);
+        Instant to = from.plus(JobProcess.PERIOD);
+        return Instant.now().isAfter(to.plus(JobProcess.PERIOD))
+                && lines().filter(line -> line.startsWith("CALL "))
+                        .map(line -> time(line.substring("CALL ".length())))
+                        .noneMatch(call -> !call.isBefore(from) && call.isBefore(to));
+    }
+
+    /** The output of all its processes. */
+    Stream<String> lines() {
+        return Stream.concat(earlierLines.stream(), process.lines().stream());
+    }
+
     List<Run> runs() {
         List<Run> runs = new ArrayList<>(earlierRuns);
         runs.addAll(currentRuns());
@@ -154,6 +171,7 @@ final class JobInstance implements AutoCloseable {
         });
         process.close();
         earlierRuns.addAll(currentRuns());
+        earlierLines.addAll(process.lines());
         outages.clear();
         process = start();
     }

@@ -50,7 +50,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /**
  * One instance of {@link AbstractJobStormTests}, whose scheduler has its own clock. Its job is the guide's {@link PagedImport}. It
- * prints {@code READY}, {@code RUN} and {@code END} with the real time, and {@code LOST} if a run loses its lock.
+ * prints {@code READY}, {@code CALL}, {@code RUN} and {@code END} with the real time, and {@code LOST} if a run loses its lock.
  */
 @SuppressWarnings("SystemOut") // the test reads the output
 final class JobProcess {
@@ -111,6 +111,7 @@ final class JobProcess {
         @Around("@annotation(scheduled)")
         Object withTenant(ProceedingJoinPoint job, Scheduled scheduled) throws Throwable {
             long began = System.currentTimeMillis();
+            System.out.println("CALL " + began);
             CALL.set(new Call(TENANT, began));
             try {
                 return job.proceed();
