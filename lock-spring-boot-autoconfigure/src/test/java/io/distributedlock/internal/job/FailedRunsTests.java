@@ -1,9 +1,11 @@
 package io.distributedlock.internal.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
+import io.distributedlock.LockBackendException;
 import io.distributedlock.Throughout;
 import io.distributedlock.job.JobRecord;
 import io.distributedlock.job.JobRecord.Outcome;
@@ -110,6 +112,20 @@ class FailedRunsTests extends JobFixture {
 
         await().untilAsserted(
                         () -> assertThat(one.record()).map(JobRecord::outcome).contains(Outcome.DONE));
+        assertThat(runs).containsExactly("one", "one");
+    }
+
+    @Test
+    void runThatCouldNotReadItsCheckpointIsRepeated() {
+        assertThatExceptionOfType(LockBackendException.class)
+                .isThrownBy(() -> one.runAt(DUE, () -> {
+                    if (runs.size() == 1) {
+                        throw new LockBackendException(JOB, "Could not read the note: connection reset", null);
+                    }
+                }));
+
+        await().until(() -> one.record().isPresent());
+        assertThat(one.record()).map(JobRecord::outcome).contains(Outcome.DONE);
         assertThat(runs).containsExactly("one", "one");
     }
 
