@@ -109,9 +109,14 @@ final class JobInstance implements AutoCloseable {
     boolean hasNotFired(Instant due) {
         Instant from = due.minus(offset);
         Instant to = from.plus(JobProcess.PERIOD);
+        List<Instant> takeovers = runs().stream()
+                .filter(run -> !run.due().equals(due))
+                .map(Run::began)
+                .toList();
         return Instant.now().isAfter(to.plus(JobProcess.PERIOD))
                 && lines().filter(line -> line.startsWith("CALL "))
                         .map(line -> time(line.substring("CALL ".length())))
+                        .filter(call -> takeovers.stream().noneMatch(call::equals))
                         .noneMatch(call -> !call.isBefore(from) && call.isBefore(to));
     }
 

@@ -7,10 +7,17 @@ import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.LockBackendException;
 import io.distributedlock.Throughout;
+import io.distributedlock.engine.LockEngine;
+import io.distributedlock.job.DueTime;
 import io.distributedlock.job.JobRecord;
 import io.distributedlock.job.JobRecord.Outcome;
+import io.distributedlock.spi.LockBackend;
+import io.distributedlock.spi.support.ForwardingLockBackend;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,6 +120,29 @@ class FailedRunsTests extends JobFixture {
         await().untilAsserted(
                         () -> assertThat(one.record()).map(JobRecord::outcome).contains(Outcome.DONE));
         assertThat(runs).containsExactly("one", "one");
+    }
+
+    @Test
+    void dueTimeThatPassesWhileTheSchedulerWaitsForTheStoreIsRun() {
+        AtomicReference<Runnable> duringNextRequest = new AtomicReference<>(() -> {});
+        LockBackend client = store.anotherClient();
+        Instance slow = new Instance("slow", new ForwardingLockBackend() {
+            @Override
+            protected LockBackend delegate() {
+                duringNextRequest.getAndSet(() -> {}).run();
+                return client;
+            }
+        });
+        Instant next = DUE.plusSeconds(60);
+        List<Instant> dueTimes = new CopyOnWriteArrayList<>();
+        try (LockEngine engine = slow.engine) {
+            duringNextRequest.set(() -> slow.now = next.plusSeconds(1));
+
+            slow.runAt(DUE.plusSeconds(20), () -> dueTimes.add(DueTime.current().orElseThrow()));
+
+            await().until(() -> dueTimes.size() >= 2);
+            assertThat(dueTimes).containsExactly(DUE, next);
+        }
     }
 
     @Test
