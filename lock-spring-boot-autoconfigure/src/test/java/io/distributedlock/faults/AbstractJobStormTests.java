@@ -238,6 +238,8 @@ abstract class AbstractJobStormTests {
                 .pollInterval(Duration.ofMillis(50))
                 .until(
                         () -> candidates.stream()
+                                // Creating a table at startup fails, as it should, while the store is unreachable.
+                                .filter(JobInstance::isUp)
                                 .filter(instance -> instance.running()
                                         .map(this::hasAttemptsLeft)
                                         .orElse(!mustBeRunning))
