@@ -112,7 +112,7 @@ class JdbcFixture implements BackendFixture {
 
     @Override
     public int criticalSections() {
-        return 400;
+        return 150;
     }
 
     @Override

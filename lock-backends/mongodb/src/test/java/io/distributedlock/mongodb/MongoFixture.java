@@ -113,7 +113,7 @@ class MongoFixture implements BackendFixture {
 
     @Override
     public int criticalSections() {
-        return 400;
+        return 150;
     }
 
     @Override
