@@ -94,7 +94,7 @@ class MongoReplicaSetTests {
 
     private void assertStoreNames(Lease holder) {
         LockInfo info = await().atMost(LONG).ignoreExceptions().until(() -> two.inspect(holder.name()), any -> true);
-        assertThat(info.holders()).extracting(LockInfo.Holder::fencingToken).containsExactly(holder.fencingToken());
+        assertThat(info.holders()).extracting(LockInfo.Holder::holder).containsExactly(holder.holder());
     }
 
     /** Each grant comes from the store: instances take turns. */
