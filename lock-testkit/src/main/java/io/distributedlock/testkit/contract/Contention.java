@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Threads of two clients take turns at a lock. They do not renew, and a grant that was handed over is valid for a second or two only.
@@ -30,7 +31,7 @@ final class Contention {
 
     private final Scene scene;
     private final AtomicInteger turnsLeft;
-    private final AtomicReference<AssertionError> violation = new AtomicReference<>();
+    private final AtomicReference<@Nullable AssertionError> violation = new AtomicReference<>();
 
     /** Whether a holder was still in its critical section when its grant expired. */
     private volatile boolean overstayed;
