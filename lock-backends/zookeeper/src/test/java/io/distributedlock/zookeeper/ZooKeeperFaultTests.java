@@ -164,7 +164,8 @@ class ZooKeeperFaultTests {
         LockClaim holder = claim("a");
         grant(two, holder);
         CompletableFuture<Optional<LockGrant>> waits = one.acquire(patient("a"));
-        await().until(() -> get(two.inspect("a")).waiters().size() == 1);
+        awaitWaiter("/locks/shop/a");
+        get(one.inspect("a")); // replies come in order, so no request of the waiter can fail with the session
 
         endSessionOf(one);
         await().until(() -> get(two.inspect("a")).waiters().size() == 1);
