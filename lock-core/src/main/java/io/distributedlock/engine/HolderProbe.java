@@ -28,7 +28,12 @@ final class HolderProbe {
             if (!reply.isDone()) {
                 return Duration.ofSeconds(1); // after that, it may have been lost
             }
-            return Duration.ofMillis(reply.isCompletedExceptionally() ? 10 : 100);
+            if (reply.isCompletedExceptionally()) {
+                return Duration.ofMillis(10);
+            }
+            // A long queue costs the store more to show, so it is asked for less often.
+            int claims = reply.join().holders().size() + reply.join().waiters().size();
+            return Duration.ofMillis(Math.min(1_000, Math.max(100, 10L * claims)));
         }
     }
 
@@ -63,37 +68,40 @@ final class HolderProbe {
     /**
      * Whether others keep the caller out, as far as the store has replied.
      *
-     * @param claim of this instance, which may have got the lock without knowing it
+     * @param claims of this queue, which may have got the lock without knowing it
      */
-    boolean isTaken(Waiter waiter, @Nullable StoreClaim claim) {
+    boolean isTaken(Waiter waiter, List<StoreClaim> claims) {
         LockInfo lock = known(waiter.since());
         if (lock == null) {
             return false;
         }
         List<LockInfo.Holder> others = lock.holders().stream()
-                .filter(holder -> claim == null || !holder.holder().equals(claim.holder()))
+                .filter(holder -> !isAmong(holder.holder(), claims))
                 .toList();
         LockRequest wanted = waiter.request().asked();
         if (wanted.mode() == LockMode.EXCLUSIVE) {
             return !others.isEmpty();
         }
         boolean isFull = wanted.permits() > 0 && others.size() >= wanted.permits();
-        return isFull || others.stream().anyMatch(other -> other.mode() == LockMode.EXCLUSIVE) || isBehind(lock, claim);
+        return isFull || others.stream().anyMatch(other -> other.mode() == LockMode.EXCLUSIVE) || isBehind(lock, claims);
     }
 
     /** Shared claims wait behind each claim that came before them. */
-    private static boolean isBehind(LockInfo lock, @Nullable StoreClaim claim) {
-        return !lock.waiters().isEmpty()
-                && (claim == null || !lock.waiters().get(0).holder().equals(claim.holder()));
+    private static boolean isBehind(LockInfo lock, List<StoreClaim> claims) {
+        return !lock.waiters().isEmpty() && !isAmong(lock.waiters().get(0).holder(), claims);
+    }
+
+    private static boolean isAmong(String holder, List<StoreClaim> claims) {
+        return claims.stream().anyMatch(claim -> claim.holder().equals(holder));
     }
 
     /**
      * Whether the reply explains why nothing was granted. When the claim failed, it does only if another holder has the lock:
      * the claim itself may have got it without knowing it.
      */
-    boolean explains(Waiter waiter, @Nullable StoreClaim claim) {
-        boolean failed = claim != null && claim.lastFailure() != null;
-        return isTaken(waiter, claim) || (!failed && known(waiter.since()) != null);
+    boolean explains(Waiter waiter, List<StoreClaim> claims) {
+        boolean failed = StoreClaim.lastFailure(claims) != null;
+        return isTaken(waiter, claims) || (!failed && known(waiter.since()) != null);
     }
 
     String holder(long since) {

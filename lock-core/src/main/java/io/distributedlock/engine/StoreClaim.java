@@ -1,19 +1,22 @@
 package io.distributedlock.engine;
 
+import java.util.List;
 import io.distributedlock.spi.LockClaim;
 import org.jspecify.annotations.Nullable;
 
-/** The claim that stands at the store for the callers in a {@link LocalQueue}. {@link ClaimSender} sends it. */
+/** A claim in the store for the callers in a {@link LocalQueue}. {@link ClaimSender} sends it. */
 final class StoreClaim {
 
     private final LockClaim claim;
     private final ClockReading since;
+    private final long arrivals;
     private volatile boolean withdrawn;
     private volatile @Nullable Throwable lastFailure;
 
-    StoreClaim(LockClaim claim, ClockReading since) {
+    StoreClaim(LockClaim claim, ClockReading since, long arrivals) {
         this.claim = claim;
         this.since = since;
+        this.arrivals = arrivals;
     }
 
     LockClaim claim() {
@@ -27,6 +30,16 @@ final class StoreClaim {
     /** When the first of its callers came, a reading of the monotonic clock. */
     long sinceNanos() {
         return since.nanos();
+    }
+
+    /** How many callers had entered its queue when it was made. */
+    long arrivals() {
+        return arrivals;
+    }
+
+    /** When its wait time is over, a reading of the monotonic clock. */
+    long ends() {
+        return since.nanos() + claim.waitTime().toNanos();
     }
 
     /** What is left of the wait time; zero or less when it is over. */
@@ -51,9 +64,14 @@ final class StoreClaim {
         lastFailure = failure;
     }
 
-    /** Why the last attempt failed; {@code null} when none did. */
-    @Nullable
-    Throwable lastFailure() {
-        return lastFailure;
+    /** Why the last attempt of one of these claims failed; {@code null} when none did. */
+    static @Nullable Throwable lastFailure(List<StoreClaim> claims) {
+        for (StoreClaim claim : claims) {
+            Throwable failure = claim.lastFailure;
+            if (failure != null) {
+                return failure;
+            }
+        }
+        return null;
     }
 }

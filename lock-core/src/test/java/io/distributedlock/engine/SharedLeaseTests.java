@@ -19,15 +19,14 @@ class SharedLeaseTests extends EngineFixture {
     private final LockRequest shared = order.shared();
 
     @Test
-    void eachSharedCallerHasAGrantAndATokenOfItsOwn() {
+    void eachSharedCallerHasATokenOfItsOwn() {
         List<Lease> leases = List.of(
                 engine.acquireAsync(shared).join(),
                 engine.acquireAsync(shared).join(),
                 other.acquireAsync(shared).join());
 
         assertThat(leases).extracting(Lease::fencingToken).doesNotHaveDuplicates();
-        assertThat(leases).extracting(Lease::holder).doesNotHaveDuplicates();
-        assertThat(backend.acquires).allMatch(claim -> claim.tokens() == 1);
+        assertThat(backend.acquires.get(0).tokens()).as("tokens for a lone caller").isOne();
         leases.forEach(Lease::close);
     }
 

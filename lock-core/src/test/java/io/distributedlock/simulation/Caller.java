@@ -81,6 +81,10 @@ final class Caller {
         } else if (sometimes(Workload.MAX_HOLD_TIME)) {
             request = request.maxHoldTime(Duration.ofSeconds(1));
         }
+        if (scenario.hasCrowd() && !dice.oneIn(5)) {
+            LockRequest alike = request.leaseTime(Duration.ofSeconds(3));
+            return scenario.crowdPermits() == 0 ? alike.shared() : alike.permits(scenario.crowdPermits());
+        }
         if (sometimes(Workload.SHARED)) {
             return request.shared();
         }

@@ -41,7 +41,7 @@ final class Instance {
     }
 
     void start() {
-        for (int i = 0; i < simulation.scenario.callers(); i++) {
+        for (int i = 0; i < simulation.scenario.callersPerInstance(); i++) {
             Caller caller = new Caller(this, simulation);
             callers.add(caller);
             caller.thinkAndCall();

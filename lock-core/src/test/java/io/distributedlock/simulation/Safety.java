@@ -17,6 +17,7 @@ final class Safety {
     private final List<Hold> holds = new ArrayList<>();
     private final Map<String, Long> lastToken = new HashMap<>();
     private final Map<String, Long> lastExclusiveToken = new HashMap<>();
+    private final Set<String> tokens = new HashSet<>();
     private final Set<String> excused = new HashSet<>();
 
     Safety(Simulation simulation) {
@@ -70,8 +71,12 @@ final class Safety {
     private void checkExclusion(Hold next) {
         List<Hold> others =
                 holds.stream().filter(other -> other.lock().equals(next.lock())).toList();
-        long earlier =
-                others.stream().filter(other -> other.token() < next.token()).count();
+        // Readers that share a claim count as one.
+        long earlier = others.stream()
+                .filter(other -> other.token() < next.token())
+                .map(other -> other.request.permits() == 0 ? other.holder : other)
+                .distinct()
+                .count();
         int permits = next.request.permits();
         if (others.stream().anyMatch(other -> other.isExclusive() || next.isExclusive())) {
             violation(next, "%s was granted while the lock was taken by %s", next, others);
@@ -84,6 +89,9 @@ final class Safety {
         long last = (next.isExclusive() ? lastToken : lastExclusiveToken).getOrDefault(next.lock(), 0L);
         if (next.token() <= last) {
             violation(next, "%s was granted after token %d", next, last);
+        }
+        if (!tokens.add(next.lock() + " " + next.token())) {
+            violation(next, "%s has the token of an earlier holder", next);
         }
         lastToken.merge(next.lock(), next.token(), Math::max);
         if (next.isExclusive()) {

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param longHoldOneIn how rarely a caller holds its lock for seconds
  * @param networkFaultOneIn how rarely a message is lost, and how rarely it is slow
  * @param aimOneIn how rarely a fault is aimed at a grant, renewal, release or deadline
+ * @param crowdPermits with twice the callers, who mostly ask for this many permits alike; 0 = read locks; -1 = no such crowd
  */
 record Scenario(
         boolean grantsByMessage,
@@ -30,7 +31,8 @@ record Scenario(
         List<Workload> workloads,
         List<Faults.Kind> faults,
         int networkFaultOneIn,
-        int aimOneIn) {
+        int aimOneIn,
+        int crowdPermits) {
 
     /** What callers do besides taking single exclusive locks. */
     enum Workload {
@@ -57,11 +59,20 @@ record Scenario(
                 some(Workload.values(), dice),
                 some(Faults.Kind.values(), dice),
                 (int) dice.oneOf(25, 100, 1_000),
-                (int) dice.oneOf(4, 15, 60));
+                (int) dice.oneOf(4, 15, 60),
+                dice.oneIn(4) ? (int) dice.oneOf(0, 0, 1, 2) : -1);
     }
 
     private static <T> List<T> some(T[] all, Dice dice) {
         return Stream.of(all).filter(any -> dice.nextInt(5) < 2).toList();
+    }
+
+    boolean hasCrowd() {
+        return crowdPermits >= 0;
+    }
+
+    int callersPerInstance() {
+        return hasCrowd() ? 2 * callers : callers;
     }
 
     boolean has(Workload workload) {

@@ -1,5 +1,7 @@
 package io.distributedlock.testkit.contract;
 
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import io.distributedlock.LockNotAcquiredException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.distributedlock.Lease;
@@ -70,6 +72,30 @@ abstract class SemaphoreClauses extends ManagerClauses {
             assertThat(most).as("holders at a time").hasValueLessThanOrEqualTo(PERMITS);
         }
         assertThat(most).hasValue(PERMITS);
+    }
+
+    @Test
+    @DisplayName("has a bounded number of claims in the store however many callers wait, and serves them all")
+    void keepsACrowdOutOfTheStore() throws Exception {
+        Lease writer = two.acquire(both.request());
+        LockRequest patient = permit().waitTime(both.fixture.patience().multipliedBy(6));
+        List<CompletableFuture<Long>> crowd = new ArrayList<>();
+        for (int i = 0; i < 40; i++) {
+            crowd.add(one.acquireAsync(patient).thenCompose(lease -> lease.releaseAsync()
+                    .thenApply(outcome -> lease.fencingToken())));
+        }
+        both.awaitWaiter();
+
+        assertThatExceptionOfType(LockNotAcquiredException.class)
+                .isThrownBy(() -> one.acquire(permit().waitTime(MOMENT)));
+        assertThat(two.inspect(name).waiters()).hasSizeLessThanOrEqualTo(PERMITS);
+
+        writer.close();
+        List<Long> tokens = new ArrayList<>();
+        for (CompletableFuture<Long> caller : crowd) {
+            tokens.add(both.answer(caller));
+        }
+        assertThat(tokens).doesNotHaveDuplicates().allMatch(token -> token > writer.fencingToken());
     }
 
     @Test
