@@ -2,6 +2,7 @@ package io.distributedlock.benchmarks.adapter;
 
 import com.mongodb.client.MongoClient;
 import io.distributedlock.Lease;
+import io.distributedlock.LeaseGroup;
 import io.distributedlock.LockRequest;
 import io.distributedlock.ReleaseOutcome;
 import io.distributedlock.engine.LockEngine;
@@ -15,6 +16,7 @@ import io.distributedlock.zookeeper.ZooKeeperLockBackend;
 import io.distributedlock.zookeeper.ZooKeeperSettings;
 import io.lettuce.core.RedisURI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -22,7 +24,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** An engine of ours over one of its backends. */
-final class Ours implements LockClient {
+final class Ours implements LockKinds {
 
     private static final String NAMESPACE = "bench";
 
@@ -82,10 +84,49 @@ final class Ours implements LockClient {
     }
 
     @Override
+    public Mutex group(List<String> names) {
+        return new OurGroup(engine, names.stream().map(LockRequest::of).toList());
+    }
+
+    @Override
+    public Mutex reader(String name) {
+        return new OurMutex(engine, LockRequest.of(name).shared());
+    }
+
+    @Override
+    public Mutex permit(String name, int permits) {
+        return new OurMutex(engine, LockRequest.of(name).permits(permits));
+    }
+
+    @Override
     public void close() {
         engine.close();
         backend.close();
         closeClient.run();
+    }
+
+    private static final class OurGroup implements Mutex {
+
+        private final LockEngine engine;
+        private final List<LockRequest> requests;
+        private @Nullable LeaseGroup group;
+
+        OurGroup(LockEngine engine, List<LockRequest> requests) {
+            this.engine = engine;
+            this.requests = requests;
+        }
+
+        @Override
+        public long acquire() {
+            LeaseGroup taken = engine.acquireAll(requests);
+            group = taken;
+            return taken.leases().get(0).fencingToken();
+        }
+
+        @Override
+        public void release() {
+            Objects.requireNonNull(group).close();
+        }
     }
 
     private static final class OurMutex implements Mutex {

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.Supplier;
 
 /**
  * Threads that lock and unlock, each slice under new guards, which know the last token that a slice before saw of the same
@@ -101,6 +102,22 @@ public final class LockLoad {
                 },
                 seconds);
         return judged(slice, all);
+    }
+
+    /**
+     * Each thread has a mutex from the supplier, and one guard checks them all.
+     *
+     * @param mutexes called once for each thread
+     * @param guard new for this slice
+     * @return how it went
+     */
+    public Slice onMutexes(Supplier<Mutex> mutexes, Guard guard) {
+        Slice slice = Load.run(
+                threads,
+                count,
+                number -> new LockStep(number + 1, new Mutex[] {mutexes.get()}, new Guard[] {guard}, workNanos),
+                seconds);
+        return judged(slice, List.of(guard));
     }
 
     private HeapGuard nextGuard(String name) {
