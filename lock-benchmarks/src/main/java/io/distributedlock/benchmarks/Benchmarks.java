@@ -3,6 +3,7 @@ package io.distributedlock.benchmarks;
 import io.distributedlock.benchmarks.adapter.Adapter;
 import io.distributedlock.benchmarks.adapter.Adapters;
 import io.distributedlock.benchmarks.adapter.Store;
+import io.distributedlock.benchmarks.growth.Growth;
 import io.distributedlock.benchmarks.report.Report;
 import io.distributedlock.benchmarks.report.Row;
 import io.distributedlock.benchmarks.report.Section;
@@ -20,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** The command that measures: starts servers, runs scenarios, writes tables. */
 public final class Benchmarks {
@@ -95,7 +95,10 @@ public final class Benchmarks {
     }
 
     private static List<Scenario> all() {
-        return Stream.concat(Scenarios.all().stream(), Trial.all().stream()).toList();
+        List<Scenario> all = new ArrayList<>(Scenarios.all());
+        all.add(new Growth());
+        all.addAll(Trial.all());
+        return all;
     }
 
     static List<Scenario> chosen(Options options) {

@@ -165,6 +165,7 @@ public final class ZooKeeperServerExtension extends ServerExtension {
     private static Map<String, Object> onLoopback() {
         Map<String, Object> properties = new HashMap<>(CONFIGURATION);
         properties.put("clientPortAddress", "127.0.0.1");
+        properties.put("maxClientCnxns", "0"); // all clients have this address, and the default allows 60
         return properties;
     }
 

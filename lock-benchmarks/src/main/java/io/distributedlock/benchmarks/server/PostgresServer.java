@@ -20,6 +20,7 @@ final class PostgresServer implements Closeable {
     static PostgresServer start() throws IOException {
         PostgresServer started = new PostgresServer(EmbeddedPostgres.builder()
                 .setServerConfig("listen_addresses", "127.0.0.1")
+                .setServerConfig("max_connections", "2000")
                 .setServerConfig("synchronous_commit", "on")
                 .setServerConfig("shared_preload_libraries", "pg_stat_statements")
                 .start());

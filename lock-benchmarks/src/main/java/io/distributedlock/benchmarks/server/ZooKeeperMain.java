@@ -14,6 +14,7 @@ final class ZooKeeperMain {
      */
     @SuppressWarnings("SystemOut") // lines are how it talks
     public static void main(String... arguments) throws Exception {
+        System.setProperty("zookeeper.4lw.commands.whitelist", "mntr");
         try (ZooKeeperServerExtension server = ZooKeeperServerExtension.own()) {
             server.open();
             System.out.println(server.connectString());
