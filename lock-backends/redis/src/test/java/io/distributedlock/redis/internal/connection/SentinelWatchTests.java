@@ -7,6 +7,8 @@ import io.distributedlock.redis.ClosingTests;
 import io.distributedlock.redis.Redis;
 import io.distributedlock.testserver.RedisSentinelExtension;
 import io.lettuce.core.RedisClient;
+import io.lettuce.core.RedisCommandExecutionException;
+import io.lettuce.core.RedisException;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.codec.StringCodec;
@@ -33,13 +35,23 @@ class SentinelWatchTests extends ClosingTests {
 
     private static final int SERVERS_OF_DATA = 3;
 
+    /** So long that a stall of the machine starts no failover: these tests start their own. */
+    private static final String DOWN_AFTER_MILLIS = "60000";
+
     private int primary;
     private RedisURI uri;
 
     @BeforeEach
-    void awaitPrimary() {
-        primary = SERVERS.awaitPrimary(SERVERS_OF_DATA - 1);
+    void preventAutomaticFailovers() {
         uri = RedisURI.create(SERVERS.uri());
+        for (int number = 0; number < 3; number++) {
+            sentinel(number).set("main", "down-after-milliseconds", DOWN_AFTER_MILLIS);
+        }
+        awaitPrimary();
+    }
+
+    private void awaitPrimary() {
+        primary = SERVERS.awaitPrimary(SERVERS_OF_DATA - 1);
     }
 
     private RedisSentinelCommands<String, String> sentinel(int number) {
@@ -60,26 +72,39 @@ class SentinelWatchTests extends ClosingTests {
         return Integer.parseInt(connection.sync().configGet("port").get("port"));
     }
 
+    /** The provider closes new connections while it leaves a primary, and so does a server that is reconfigured. */
+    private static int portOfNextConnection(ConnectionProvider provider) {
+        return await().ignoreExceptionsInstanceOf(RedisException.class)
+                .until(() -> portOf(provider.connect()), port -> true);
+    }
+
+    /** A Sentinel refuses until it has recent information about a replica. */
+    private static void startFailover(RedisSentinelCommands<String, String> leader) {
+        await().ignoreExceptionsInstanceOf(RedisCommandExecutionException.class)
+                .until(() -> "OK".equals(leader.failover("main")));
+    }
+
     /** The Sentinel that leads a failover lists the old primary until all replicas follow the new one. */
     @Test
     void thePrimaryIsLeftBeforeTheFailoverHasEnded() {
         Redis slow = server((primary + 1) % SERVERS_OF_DATA);
         slow.commands().configSet("replica-priority", "0");
-        await().until(() ->
-                sentinel(0).replicas("main").stream().anyMatch(replica -> "0".equals(replica.get("slave-priority"))));
-        slow.commands().configSet("masterauth", "wrong");
         RedisSentinelCommands<String, String> leader = sentinel(0);
+        await().until(
+                        () -> leader.replicas("main"),
+                        replicas -> replicas.stream().anyMatch(replica -> "0".equals(replica.get("slave-priority"))));
+        slow.commands().configSet("masterauth", "wrong");
         leader.set("main", "failover-timeout", "60000");
         RedisURI byLeader = RedisURI.create(SERVERS.uri());
         byLeader.getSentinels().subList(1, 3).clear();
-        ConnectionProvider provider = closedAfterTheTest(ConnectionProvider.own(byLeader));
+        ConnectionProvider provider = provider(byLeader);
         StatefulRedisConnection<String, String> before = provider.connect();
         assertThat(portOf(before)).isEqualTo(port(primary));
         try {
-            leader.failover("main");
+            startFailover(leader);
 
             await().atMost(Duration.ofSeconds(20)).until(() -> !before.isOpen());
-            assertThat(portOf(provider.connect())).isNotEqualTo(port(primary));
+            assertThat(portOfNextConnection(provider)).isNotEqualTo(port(primary));
             assertThat(leader.master("main")).containsEntry("port", Integer.toString(port(primary)));
         } finally {
             slow.commands().configSet("masterauth", "secret");
@@ -92,7 +117,7 @@ class SentinelWatchTests extends ClosingTests {
     void aSentinelThatIsBehindIsNotFollowed() {
         monitor(0, (primary + 1) % SERVERS_OF_DATA);
         try {
-            assertThat(portOf(connect(uri))).isEqualTo(port(primary));
+            assertThat(portOfNextConnection(provider(uri))).isEqualTo(port(primary));
         } finally {
             monitor(0, primary);
         }
@@ -107,7 +132,7 @@ class SentinelWatchTests extends ClosingTests {
             CompletableFuture.delayedExecutor(1_300, TimeUnit.MILLISECONDS)
                     .execute(() -> others.forEach(SERVERS::resume));
 
-            assertThat(portOf(connect(uri))).isEqualTo(port(primary));
+            assertThat(portOfNextConnection(provider(uri))).isEqualTo(port(primary));
         } finally {
             others.forEach(SERVERS::resume);
             monitor(0, primary);
@@ -116,7 +141,7 @@ class SentinelWatchTests extends ClosingTests {
 
     @Test
     void aSentinelThatIsBehindIsNotFollowedWhileTheOthersAreSilent() {
-        sentinel(1).failover("main");
+        startFailover(sentinel(1));
         int former = primary;
         await().atMost(Duration.ofSeconds(30)).until(() -> {
             awaitPrimary();
@@ -124,8 +149,8 @@ class SentinelWatchTests extends ClosingTests {
         });
         RedisURI oneSentinel = RedisURI.create(SERVERS.uri());
         oneSentinel.getSentinels().subList(1, 3).clear();
-        StatefulRedisConnection<String, String> byAll = connect(uri);
-        StatefulRedisConnection<String, String> byOne = connect(oneSentinel);
+        StatefulRedisConnection<String, String> byAll = provider(uri).connect();
+        StatefulRedisConnection<String, String> byOne = provider(oneSentinel).connect();
         assertThat(List.of(portOf(byAll), portOf(byOne))).containsOnly(port(primary));
         try {
             sentinel(1).remove("main");
@@ -152,17 +177,17 @@ class SentinelWatchTests extends ClosingTests {
         monitor(1, primary);
         monitor(2, primary);
         monitor(0, other);
-        ConnectionProvider provider = closedAfterTheTest(ConnectionProvider.own(uri));
-        assertThat(portOf(provider.connect())).isEqualTo(port(primary));
+        ConnectionProvider provider = provider(uri);
+        assertThat(portOfNextConnection(provider)).isEqualTo(port(primary));
         try {
             changeRights("-sentinel|masters");
-            await().until(() -> portOf(provider.connect()) == port(other));
+            await().until(() -> portOfNextConnection(provider) == port(other));
             StatefulRedisConnection<String, String> found = provider.connect();
 
             changeRights("+sentinel|masters");
 
             await().until(() -> !found.isOpen());
-            assertThat(portOf(provider.connect())).isEqualTo(port(primary));
+            assertThat(portOfNextConnection(provider)).isEqualTo(port(primary));
         } finally {
             changeRights("+sentinel|masters");
             monitor(0, primary);
@@ -182,8 +207,8 @@ class SentinelWatchTests extends ClosingTests {
         }
     }
 
-    private StatefulRedisConnection<String, String> connect(RedisURI sentinels) {
-        return closedAfterTheTest(ConnectionProvider.own(sentinels)).connect();
+    private ConnectionProvider provider(RedisURI sentinels) {
+        return closedAfterTheTest(ConnectionProvider.own(sentinels));
     }
 
     /** Lets a Sentinel forget all that it knows, also the number of the last failover. */
@@ -196,7 +221,7 @@ class SentinelWatchTests extends ClosingTests {
         Map.of(
                         "auth-user", "peer",
                         "auth-pass", "secret",
-                        "down-after-milliseconds", "1000",
+                        "down-after-milliseconds", DOWN_AFTER_MILLIS,
                         "failover-timeout", "5000")
                 .forEach((option, value) -> commands.set("main", option, value));
     }
