@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** The last lines of a build: the tests that failed or, if there are none, what was retried, skipped or not tested. */
 final class Summary {
 
-    /** With two lines each, they fit on one screen. */
+    /** With up to three lines each, they fit on one screen. */
     private static final int FAILURES_SHOWN = 5;
 
     private Summary() {}
@@ -38,6 +38,7 @@ final class Summary {
         for (Failure failure : failures.subList(0, Math.min(failures.size(), FAILURES_SHOWN))) {
             lines.add("  " + failure.test() + " (stack trace and log in " + failure.reports() + ")");
             lines.add("    " + failure.message());
+            failure.rootCause().ifPresent(cause -> lines.add("    Root cause: " + cause));
         }
         return lines;
     }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -16,6 +17,9 @@ import org.xml.sax.SAXException;
 
 /** Reads the results of a build from Surefire's reports, which all modules have, also those that write no journal. */
 final class SurefireReports {
+
+    /** A cause up to its first frame. Those of suppressed exceptions are indented with tabs, and do not match. */
+    private static final Pattern CAUSE = Pattern.compile("(?ms)^ *Caused by: (.*?)(?=^ *\\t|^ *Caused by: |\\z)");
 
     private final List<Failure> failures = new ArrayList<>();
     private int tests;
@@ -28,7 +32,7 @@ final class SurefireReports {
      *
      * @param reports the directory with its stack trace and log
      */
-    record Failure(String test, String message, Path reports) {}
+    record Failure(String test, String message, Optional<String> rootCause, Path reports) {}
 
     static SurefireReports since(Path root, long startMillis) throws IOException {
         SurefireReports results = new SurefireReports();
@@ -70,8 +74,20 @@ final class SurefireReports {
             String className = test.getAttribute("classname").replaceFirst("^io\\.distributedlock\\.([a-z]+\\.)*", "");
             String message =
                     failure.hasAttribute("message") ? failure.getAttribute("message") : failure.getAttribute("type");
-            failures.add(new Failure(className + "." + test.getAttribute("name"), Journal.oneLine(message), directory));
+            failures.add(new Failure(
+                    className + "." + test.getAttribute("name"),
+                    Journal.oneLine(message),
+                    rootCause(failure.getTextContent()),
+                    directory));
         }
+    }
+
+    /** Also finds it in a message that contains a stack trace, as that of a context that did not start. */
+    private static Optional<String> rootCause(String stackTrace) {
+        return CAUSE.matcher(stackTrace)
+                .results()
+                .reduce((earlier, later) -> later)
+                .map(cause -> Journal.oneLine(cause.group(1)));
     }
 
     private static Document parse(Path report) throws IOException {

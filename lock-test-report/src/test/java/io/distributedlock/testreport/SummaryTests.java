@@ -57,4 +57,24 @@ class SummaryTests {
                 .contains("Tests: 1 passed, 1 failed, 0 skipped", "ATests.fails", "two holders");
         assertThat(Summary.lines(root, Long.MAX_VALUE, true)).isEmpty();
     }
+
+    @Test
+    void showsTheRootCauseOfAFailure() throws IOException {
+        Path reports = Files.createDirectories(root.resolve("lock-core/target/surefire-reports"));
+        Files.writeString(reports.resolve("TEST-ATests.xml"), """
+            <testsuite>
+              <testcase classname="ATests" name="fails"><failure message="context failed">AssertionError: context failed
+             Caused by: BeanCreationException: no bean
+             \tat A.a(A.java:1)
+             Caused by: IOException: first line
+             second line
+             \tat B.b(B.java:1)
+            \tSuppressed: IllegalStateException: not closed
+            \tCaused by: IOException: of the suppressed one
+              </failure></testcase>
+            </testsuite>
+            """);
+
+        assertThat(Summary.lines(root, 0, true)).contains("    Root cause: IOException: first line second line");
+    }
 }
