@@ -3,7 +3,6 @@ package io.distributedlock.testserver;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.net.ConnectException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +60,7 @@ public final class RedisSentinelExtension extends RedisGroup {
     public int awaitPrimary(int replicas) {
         return await("primary with " + replicas + " replicas")
                 .atMost(FORM_TIMEOUT)
-                .ignoreExceptionsInstanceOf(ConnectException.class)
+                .ignoreExceptionsInstanceOf(IOException.class) // a server that is reconfigured closes its connections
                 .until(() -> primary(replicas), number -> number >= 0);
     }
 

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -128,7 +129,9 @@ class RedisClusterTests extends ClosingTests {
         assertThat(renewals.get(0)).isInstanceOf(Renewal.Renewed.class);
         assertThat(renewals.get(1)).isInstanceOf(Renewal.Unknown.class);
         assertThat(renewals.get(2)).isInstanceOf(Renewal.Renewed.class);
-        await().atMost(FAILOVER).until(() -> at(redis.serverOf(names.get(1))).ping(), "PONG"::equals);
+        await().atMost(FAILOVER)
+                .ignoreExceptions()
+                .until(() -> at(redis.serverOf(names.get(1))).ping(), "PONG"::equals);
     }
 
     @Test
@@ -141,13 +144,12 @@ class RedisClusterTests extends ClosingTests {
         CLUSTER.pause(placeOf(redis.serverOf(names.get(0))));
         try {
             for (int round = 0; round < 4; round++) {
-                long asked = System.nanoTime();
-                List<Renewal> renewals = one.renew(grants).join();
+                // After half of the lease, it would be too late for the next renewal.
+                List<Renewal> renewals = one.renew(grants)
+                        .orTimeout(lease.dividedBy(2).toMillis(), TimeUnit.MILLISECONDS)
+                        .join();
                 assertThat(renewals.get(0)).isInstanceOf(Renewal.Unknown.class);
                 assertThat(renewals.get(2)).isInstanceOf(Renewal.Renewed.class);
-                assertThat(Duration.ofNanos(System.nanoTime() - asked))
-                        .as("after that, it would be too late for the next")
-                        .isLessThan(lease.dividedBy(2));
             }
         } finally {
             CLUSTER.resume(placeOf(redis.serverOf(names.get(0))));
@@ -214,14 +216,18 @@ class RedisClusterTests extends ClosingTests {
                             .map(grant -> tokens.add(grant.token()))
                             .orElse(false));
             assertThat(tokens.get(1)).isGreaterThan(tokens.get(0));
-            assertThat(one.renew(List.of(kept)).join().get(0)).isInstanceOf(Renewal.Renewed.class);
+            Renewal renewal = await().atMost(FAILOVER)
+                    .until(() -> one.renew(List.of(kept)).join().get(0), reply -> !(reply instanceof Renewal.Unknown));
+            assertThat(renewal).isInstanceOf(Renewal.Renewed.class);
             assertThat(one.release(elsewhere, Duration.ZERO).join()).isTrue();
             assertThat(waiting).succeedsWithin(FAILOVER).matches(Optional::isPresent);
         } finally {
             CLUSTER.start(dead);
             RedisCommands<String, String> replica =
                     at(RedisURI.create(CLUSTER.uris().get(dead)));
-            await().atMost(FAILOVER).until(() -> replica.info("replication").contains("master_link_status:up"));
+            await().atMost(FAILOVER)
+                    .ignoreExceptions()
+                    .until(() -> replica.info("replication").contains("master_link_status:up"));
             redis.look();
         }
     }

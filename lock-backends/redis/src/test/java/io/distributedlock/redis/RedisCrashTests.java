@@ -129,7 +129,7 @@ class RedisCrashTests extends AbstractRedisTests {
         await().pollInterval(Duration.ofMillis(5))
                 .until(() -> redis.commands().zcard(redis.queue("a")) == 2
                         && instances.stream()
-                                .allMatch(instance -> instance.waiting().get("a") == 6));
+                                .allMatch(instance -> instance.waiting().getOrDefault("a", 0) == 6));
 
         line.delayReplies(LONG);
         assertThat(near.release(held, Duration.ZERO).join()).isTrue();

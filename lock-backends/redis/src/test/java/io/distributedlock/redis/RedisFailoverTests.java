@@ -80,6 +80,7 @@ class RedisFailoverTests extends AbstractRedisTests {
     }
 
     private static void awaitWaiters(RedisLockBackend backend, int count) {
-        await().until(() -> backend.inspect("a").join().waiters().size() == count);
+        await().ignoreExceptions()
+                .until(() -> backend.inspect("a").join().waiters().size() == count);
     }
 }

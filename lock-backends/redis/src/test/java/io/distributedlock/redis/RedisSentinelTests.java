@@ -9,6 +9,7 @@ import io.distributedlock.LockRequest;
 import io.distributedlock.engine.LockEngine;
 import io.distributedlock.testkit.HistoryChecker;
 import io.distributedlock.testserver.RedisSentinelExtension;
+import io.lettuce.core.RedisException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -137,7 +138,9 @@ class RedisSentinelTests extends ClosingTests {
             long before = there.lastToken("a");
 
             // In a partition, the former primary grants locks until the instances leave it.
-            await().atMost(FAILOVER).until(() -> there.lastToken("a") > before);
+            await().atMost(FAILOVER)
+                    .ignoreExceptionsInstanceOf(RedisException.class)
+                    .until(() -> there.lastToken("a") > before);
             awaitFurtherGrants(callers);
             callers.forEach(Caller::end);
         } finally {

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
 import io.distributedlock.spi.Renewal;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -28,13 +28,12 @@ import org.junit.jupiter.api.Test;
 @Tag("topologies")
 class ZooKeeperEnsembleTests {
 
-    private static final Duration SESSION = Duration.ofSeconds(10);
-
     private static TestingCluster ensemble;
 
     private ApplicationClient client;
     private ZooKeeperLockBackend one;
     private ZooKeeperLockBackend two;
+    private final List<InstanceSpec> killed = new ArrayList<>();
 
     @BeforeAll
     static void startEnsemble() throws Exception {
@@ -52,31 +51,32 @@ class ZooKeeperEnsembleTests {
         client = ApplicationClient.started(ensemble.getConnectString(), "");
         one = new ZooKeeperLockBackend(client.curator(), "/locks", "shop");
         two = new ZooKeeperLockBackend(ZooKeeperSettings.of(ensemble.getConnectString(), "shop"));
-        await().atMost(SESSION).ignoreExceptions().until(() -> get(one.check()) != null && get(two.check()) != null);
+        await().ignoreExceptions().until(() -> get(one.check()) != null && get(two.check()) != null);
     }
 
     @AfterEach
-    void disconnect() {
+    void disconnect() throws Exception {
         one.close();
         two.close();
         client.close();
+        for (InstanceSpec server : killed) {
+            ensemble.restartServer(server);
+        }
     }
 
     @Test
     void aLeaseOutlivesTheServerItsHolderIsConnectedTo() throws Exception {
         LockGrant grant = grant(one, claim("held"));
 
-        InstanceSpec dead = killServerOf(client);
+        killServerOf(client);
 
-        Renewal renewal = await().atMost(SESSION)
-                .ignoreExceptions()
+        Renewal renewal = await().ignoreExceptions()
                 .until(() -> get(one.renew(List.of(grant))).get(0), reply -> !(reply instanceof Renewal.Unknown));
         assertThat(renewal).isInstanceOf(Renewal.Renewed.class);
-        assertThat(await().atMost(SESSION).ignoreExceptions().until(() -> get(two.acquire(claim("held"))), x -> true))
+        assertThat(await().ignoreExceptions().until(() -> get(two.acquire(claim("held"))), x -> true))
                 .isEmpty();
         assertThat(release(one, grant.claim())).isTrue();
         assertThat(grant(two, claim("held")).token()).isGreaterThan(grant.token());
-        ensemble.restartServer(dead);
     }
 
     @Test
@@ -84,20 +84,21 @@ class ZooKeeperEnsembleTests {
         LockClaim holder = claim("waited");
         LockGrant grant = grant(two, holder);
         CompletableFuture<Optional<LockGrant>> waits = one.acquire(patient("waited"));
-        await().until(() -> get(two.inspect("waited")).waiters().size() == 1);
+        await().ignoreExceptions()
+                .until(() -> get(two.inspect("waited")).waiters().size() == 1);
+        get(one.inspect("waited")); // replies come in order, so no request of the waiter can fail with its server
 
-        InstanceSpec dead = killServerOf(client);
-        await().atMost(SESSION).ignoreExceptions().until(() -> get(one.check()) != null);
-        await().atMost(SESSION).ignoreExceptions().until(() -> release(two, holder));
+        killServerOf(client);
+        await().ignoreExceptions().until(() -> get(one.check()) != null);
+        await().ignoreExceptions().until(() -> release(two, holder));
 
         assertThat(get(waits).orElseThrow().token()).isGreaterThan(grant.token());
-        ensemble.restartServer(dead);
     }
 
-    private static InstanceSpec killServerOf(ApplicationClient client) throws Exception {
+    private void killServerOf(ApplicationClient client) throws Exception {
         InstanceSpec connected = ensemble.findConnectionInstance(
                 client.curator().getZookeeperClient().getZooKeeper());
         ensemble.killServer(connected);
-        return connected;
+        killed.add(connected);
     }
 }

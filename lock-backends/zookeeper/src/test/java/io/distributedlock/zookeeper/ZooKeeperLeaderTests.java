@@ -35,10 +35,13 @@ class ZooKeeperLeaderTests {
         int leader = ensemble.leader().orElseThrow();
         try (ZooKeeperLockBackend one = backend(ensemble.connectString(leader));
                 ZooKeeperLockBackend two = backend(ensemble.connectString((leader + 1) % 3))) {
+            awaitReply(one);
+            awaitReply(two);
             LockGrant held = grant(one, claim("order"));
             AtomicLong end = new AtomicLong(held.validFromNanos() + held.lease().toNanos());
             CompletableFuture<LockGrant> next = acquire(two, patient("order"));
-            await().until(() -> get(one.inspect("order")).waiters().size() == 1);
+            await().ignoreExceptions()
+                    .until(() -> get(one.inspect("order")).waiters().size() == 1);
 
             ensemble.isolate(leader);
 
@@ -54,8 +57,12 @@ class ZooKeeperLeaderTests {
 
     private static void awaitEnsemble() {
         try (ZooKeeperLockBackend any = backend(ensemble.connectString())) {
-            await().atMost(Duration.ofSeconds(30)).ignoreExceptions().until(() -> get(any.check()) != null);
+            awaitReply(any);
         }
+    }
+
+    private static void awaitReply(ZooKeeperLockBackend backend) {
+        await().ignoreExceptions().until(() -> get(backend.check()) != null);
     }
 
     /** Asks again when the connection breaks, as the engine does. */

@@ -169,7 +169,9 @@ class ZooKeeperLockDelayTests {
         assertThat(get(one.release(withdrawn, DELAY))).isFalse();
         assertThat(get(waited)).isEmpty();
         proxy.breakDown();
-        await().atMost(PATIENCE).until(() -> get(two.inspect("a")).waiters().size() == 0);
+        await().atMost(PATIENCE)
+                .ignoreExceptions()
+                .until(() -> get(two.inspect("a")).waiters().size() == 0);
 
         release(two, holder);
 

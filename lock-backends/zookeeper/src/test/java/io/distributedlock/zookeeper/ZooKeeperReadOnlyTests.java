@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.curator.test.InstanceSpec;
 import org.apache.curator.test.TestingCluster;
+import org.apache.zookeeper.ZooKeeper.States;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -40,6 +41,10 @@ class ZooKeeperReadOnlyTests {
             try (ApplicationClient client = ApplicationClient.readingOnly("127.0.0.1:" + servers[0].getPort())) {
                 ZooKeeperLockBackend backend = new ZooKeeperLockBackend(client.curator(), "/locks", "shop");
                 LockClaim claim = patient("a");
+                // The server closes its connections until it has given up the election.
+                var curator = client.curator().getZookeeperClient();
+                await().until(() ->
+                        curator.isConnected() && curator.getZooKeeper().getState() == States.CONNECTEDREADONLY);
 
                 assertThatThrownBy(() -> get(backend.check()))
                         .cause()

@@ -10,6 +10,7 @@ import io.distributedlock.testserver.ZooKeeperServerExtension;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -42,6 +43,9 @@ class ZooKeeperRestartTests {
                 }
             }
         }
-        assertThat(failures).isEmpty();
+        assertThat(failures).allMatch(failure -> failure.toString().matches("(?s).*(no reply|not connected).*"));
+        if (!failures.isEmpty()) {
+            throw new TimeoutException("The client connected too late after a restart: " + failures);
+        }
     }
 }

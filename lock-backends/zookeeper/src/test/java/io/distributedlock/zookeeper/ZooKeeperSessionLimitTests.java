@@ -65,6 +65,7 @@ class ZooKeeperSessionLimitTests {
         await().until(() -> !one.isConnected());
 
         server.start();
+        await().ignoreExceptions().until(() -> get(one.check()) != null);
 
         assertThat(get(one.acquire(patient("a")))).isPresent();
     }

@@ -132,7 +132,7 @@ class RedisQuorumTests extends ClosingTests {
         proxy.breakDown();
         pass(Duration.ofMillis(1500)); // it asks again all the time, and withdraws what it offered
         proxy.mend();
-        await().until(() -> waiting.check().join().findings().isEmpty());
+        await().ignoreExceptions().until(() -> waiting.check().join().findings().isEmpty());
         holding.release(first, Duration.ZERO).join();
 
         LockGrant grant = next.join().orElseThrow();
