@@ -10,8 +10,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * spring.aot.enabled}. Which store it uses is decided when it is built.
  */
 @Tag("faults")
+@Timeout(value = 5, unit = TimeUnit.MINUTES) // generates, compiles and starts an application
 class AheadOfTimeTests {
 
     private static final String CLASS_PATH =
@@ -32,6 +35,8 @@ class AheadOfTimeTests {
     private Process start(String program, String classPath, List<String> arguments) throws IOException {
         List<String> command = new ArrayList<>(
                 List.of(Path.of(System.getProperty("java.home"), "bin", program).toString(), "-cp", classPath));
+        // To optimize code that runs once takes longer than to run it.
+        command.add((program.equals("javac") ? "-J" : "") + "-XX:TieredStopAtLevel=1");
         command.addAll(arguments);
         return new ProcessBuilder(command)
                 .redirectErrorStream(true)

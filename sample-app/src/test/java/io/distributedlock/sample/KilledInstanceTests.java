@@ -17,14 +17,17 @@ import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The first instance runs the lock store and the database for all, and is killed in the middle of a payment. */
 @Tag("faults")
+@Timeout(value = 5, unit = TimeUnit.MINUTES) // starts three instances
 class KilledInstanceTests {
 
     private static final Duration SLOW_MACHINE = Duration.ofMinutes(1);
@@ -46,12 +49,15 @@ class KilledInstanceTests {
             LockManager locks = second.context().getBean(LockManager.class);
             CompletableFuture<HttpResponse<String>> never = atTheFirst.postLater("/orders/1/pay?takes=10m");
             await().atMost(SLOW_MACHINE)
+                    .ignoreExceptions()
                     .until(() -> !locks.inspect("order:1").holders().isEmpty());
 
             first.destroyForcibly().waitFor();
 
             await().atMost(SLOW_MACHINE)
+                    .ignoreExceptions()
                     .until(() -> atTheSecond.post("/orders/1/pay").statusCode() == 200);
+            await().until(never::isDone);
             assertThat(never).isCompletedExceptionally();
             assertThat(atTheSecond.get("/orders/1").get("payments").asInt()).isEqualTo(1);
 

@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -163,14 +164,14 @@ class LaboratoryFaultTests {
             pages.add(page);
         }
         visitor.await(System.currentTimeMillis(), "grant", event -> true);
-        assertThat(threads()).isGreaterThanOrEqualTo(100);
+        await().atMost(Duration.ofMinutes(1)).until(() -> threads() >= 100);
 
         for (Socket page : pages) {
             page.close();
         }
 
         visitor.await(System.currentTimeMillis(), "grant", event -> true);
-        await().until(() -> threads() < 10);
+        await().atMost(Duration.ofMinutes(1)).until(() -> threads() < 10);
     }
 
     /** Trouble must not hit a holder that is about to release the lock, as all do after a change of the store. Returns the time. */
