@@ -37,6 +37,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.aop.support.AopUtils;
@@ -84,6 +85,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** Applications whose bean definitions are generated at build time, as for a native image. */
 @Tag("faults") // not a fault, but it compiles whole applications
+@Isolated("AOT processing captures the proxy classes that any thread generates")
 class AheadOfTimeTests {
 
     static class Order {

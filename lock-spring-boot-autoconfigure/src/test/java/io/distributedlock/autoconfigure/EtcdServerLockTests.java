@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
@@ -25,6 +26,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.support.AbstractApplicationContext;
 
 @Tag("stores")
+@Isolated("sets up TLS, which depends on state of the whole JVM")
 class EtcdServerLockTests {
 
     @RegisterExtension
@@ -51,7 +53,9 @@ class EtcdServerLockTests {
     }
 
     private static void locks(AssertableApplicationContext context) {
-        assertThat(context).hasNotFailed();
+        if (context.getStartupFailure() != null) {
+            throw new AssertionError("The context did not start", context.getStartupFailure());
+        }
         try (Lease lease = context.getBean(LockManager.class).acquire(LockRequest.of("wired"))) {
             assertThat(lease.isHeld()).isTrue();
         }

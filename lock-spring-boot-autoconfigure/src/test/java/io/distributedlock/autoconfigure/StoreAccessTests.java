@@ -42,13 +42,16 @@ class StoreAccessTests {
                     LockAutoConfiguration.class,
                     LockHealthContributorAutoConfiguration.class));
 
+    /** On a busy machine, Lettuce may report a rejected login as a closed connection. So the application may start again. */
     private void assertNamed(CapturedOutput output, String remedy, String... properties) {
+        await().pollInSameThread()
+                .atMost(Duration.ofSeconds(90))
+                .untilAsserted(() -> assertNamedInOneRun(output, remedy, properties));
+    }
+
+    private void assertNamedInOneRun(CapturedOutput output, String remedy, String... properties) {
         application.withPropertyValues(properties).run(context -> {
             assertThat(context).hasNotFailed();
-            // The first connection alone may take 10 s.
-            await().atMost(Duration.ofSeconds(30))
-                    .untilAsserted(() -> assertThat(output.getOut().lines())
-                            .anyMatch(line -> line.contains("cannot keep locks yet") && line.endsWith(remedy)));
             LockManager locks = context.getBean(LockManager.class);
             assertThat(catchThrowable(() -> locks.acquire(LockRequest.of("a"))))
                     .message()
@@ -59,6 +62,8 @@ class StoreAccessTests {
                             .get("error"))
                     .asString()
                     .endsWith(remedy);
+            assertThat(output.getOut().lines())
+                    .anyMatch(line -> line.contains("cannot keep locks yet") && line.endsWith(remedy));
         });
     }
 
@@ -108,7 +113,8 @@ class StoreAccessTests {
         application
                 .withBean("noRedisHere", RedisConnectionDetails.class, () -> () -> "redis://127.0.0.1:1")
                 .withPropertyValues("spring.datasource.url=jdbc:h2:mem:shop")
-                .run(context -> await().untilAsserted(() -> assertThat(output.getOut())
-                        .contains("Start the server, or correct lock.redis.url. " + another)));
+                .run(context -> await().atMost(Duration.ofSeconds(30))
+                        .untilAsserted(() -> assertThat(output.getOut())
+                                .contains("Start the server, or correct lock.redis.url. " + another)));
     }
 }

@@ -9,6 +9,7 @@ import io.distributedlock.testserver.ZooKeeperServerExtension;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.UUID;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -65,8 +66,12 @@ class FirstLockedCallTests {
         String namespace = "--lock.namespace=" + UUID.randomUUID();
         try (ChildJvm application = ChildJvm.startOnOneProcessor(
                 StartingProcess.class, "--first=" + first, "--wait=" + wait, namespace, backend, address)) {
-            assertThat(application.awaitLine(line -> line.startsWith("RAN") || line.startsWith("FAILED"), PATIENCE))
-                    .isEqualTo("RAN");
+            String outcome =
+                    application.awaitLine(line -> line.startsWith("RAN") || line.startsWith("FAILED"), PATIENCE);
+            if (outcome.matches("FAILED \\S*LockBackendException.*(no reply|not connected).*")) {
+                throw new ConditionTimeoutException("The first connection took too long: " + outcome);
+            }
+            assertThat(outcome).isEqualTo("RAN");
         }
     }
 }

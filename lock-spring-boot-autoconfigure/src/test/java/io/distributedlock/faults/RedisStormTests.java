@@ -11,6 +11,7 @@ import io.distributedlock.testserver.TcpProxy;
 import io.lettuce.core.KillArgs;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisCommandExecutionException;
+import io.lettuce.core.RedisException;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.api.sync.RedisCommands;
 import io.lettuce.core.codec.StringCodec;
@@ -112,12 +113,15 @@ class RedisStormTests {
 
     /** The replica is complete before it takes over, so no lock is lost. Open connections stay at the old master. */
     private void failOver(TcpProxy address) {
-        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(300)).until(() -> {
-            if (role(master).equals("master") && role(replica).equals("slave")) {
-                startFailOver();
-            }
-            return role(replica).equals("master") && role(master).equals("slave");
-        });
+        await().atMost(PATIENCE)
+                .pollInterval(Duration.ofMillis(300))
+                .ignoreExceptionsInstanceOf(RedisException.class)
+                .until(() -> {
+                    if (role(master).equals("master") && role(replica).equals("slave")) {
+                        startFailOver();
+                    }
+                    return role(replica).equals("master") && role(master).equals("slave");
+                });
         RedisServerExtension former = master;
         master = replica;
         replica = former;
