@@ -1,0 +1,94 @@
+package io.distributedlock.spi.queue;
+
+import io.distributedlock.spi.LockClaim;
+import io.distributedlock.spi.LockGrant;
+import io.distributedlock.spi.Renewal;
+import io.distributedlock.spi.support.Alarms.Alarm;
+import io.distributedlock.spi.support.Causes;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+
+/** Renews the leases of a {@link QueueBackend}, in batches for each stripe. */
+final class QueueRenewals {
+
+    private static final int RENEWED_TOGETHER = 200;
+
+    /** So long, leases that were renewed wait for the others of their request. The engine renews those again soon. */
+    private static final Duration RENEWED_WITHIN = Duration.ofSeconds(1);
+
+    private final QueueBackend backend;
+
+    QueueRenewals(QueueBackend backend) {
+        this.backend = backend;
+    }
+
+    CompletableFuture<List<Renewal>> renew(List<LockGrant> grants) {
+        List<CompletableFuture<Renewal>> renewals =
+                grants.stream().map(this::enqueueRenewal).toList();
+        Map<QueueStripe, SortedSet<String>> names = new LinkedHashMap<>();
+        for (LockGrant grant : grants) {
+            String name = grant.claim().name();
+            names.computeIfAbsent(backend.stripe(name), stripe -> new TreeSet<>()).add(name);
+        }
+        names.forEach((stripe, sorted) -> {
+            List<String> all = List.copyOf(sorted);
+            for (int from = 0; from < all.size(); from += RENEWED_TOGETHER) {
+                stripe.renew(all.subList(from, Math.min(all.size(), from + RENEWED_TOGETHER)));
+            }
+        });
+        CompletableFuture<Void> replies = CompletableFuture.allOf(renewals.toArray(CompletableFuture[]::new));
+        // The connection of one stripe may hang. The timeout starts at the first success, so a slow store still renews.
+        CompletableFuture<Renewal> first = new CompletableFuture<>();
+        renewals.forEach(renewal -> renewal.thenAccept(result -> {
+            if (result instanceof Renewal.Renewed) {
+                first.complete(result);
+            }
+        }));
+        first.thenRun(() -> {
+            Alarm late = backend.alarms().set(RENEWED_WITHIN.toNanos(), () -> replies.complete(null));
+            replies.thenRun(late::cancel);
+        });
+        Renewal unknown = new Renewal.Unknown(new TimeoutException("No reply within " + RENEWED_WITHIN));
+        return replies.thenApply(
+                all -> renewals.stream().map(renewal -> renewal.getNow(unknown)).toList());
+    }
+
+    private CompletableFuture<Renewal> enqueueRenewal(LockGrant grant) {
+        LockClaim claim = grant.claim();
+        QueueStripe stripe = backend.stripe(claim.name());
+        return stripe.enqueue(claim.name(), new Renew(grant)).handle((outcome, failure) -> {
+            if (failure != null) {
+                return new Renewal.Unknown(Causes.unwrap(failure));
+            }
+            return outcome.value()
+                    ? new Renewal.Renewed(outcome.sentNanos(), claim.leaseTime())
+                    : new Renewal.NotHeld();
+        });
+    }
+
+    /** @param grant what to renew */
+    private record Renew(LockGrant grant) implements QueueChange.Step<Boolean> {
+
+        @Override
+        public Boolean apply(LockQueue queue, long now) {
+            return queue.renew(grant, now);
+        }
+
+        @Override
+        public boolean isRepeatable() {
+            return true;
+        }
+
+        /** The other leases of the batch wait for the reply. */
+        @Override
+        public Duration patience() {
+            return Duration.ofMillis(100);
+        }
+    }
+}
