@@ -3,7 +3,10 @@ package io.distributedlock.memory;
 import io.distributedlock.internal.Environment;
 import io.distributedlock.spi.queue.QueueBackend.Stored;
 import io.distributedlock.spi.queue.QueueBackend.Write;
+import io.distributedlock.spi.support.StoredNote;
 import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -23,6 +26,10 @@ final class InMemoryStore {
     final Map<String, InMemoryLockBackend> clients = new ConcurrentHashMap<>();
 
     private final Map<String, Stored> locks = new HashMap<>();
+
+    /** The notes that were written within the last hour, the oldest first. */
+    private final Set<String> recentNotes = new LinkedHashSet<>();
+
     private final long startNanos;
     private final long startMicros = TimeUnit.MILLISECONDS.toMicros(Environment.SYSTEM.wallMillis());
 
@@ -47,19 +54,42 @@ final class InMemoryStore {
         }
         long now = micros();
         Stored stored = new Stored(write.version(), write.queue(), now, now);
+        recentNotes.remove(write.name());
         if (stored.isFree()) {
             locks.remove(write.name());
             long lastToken = Math.max(free.lastToken(), stored.lastToken());
             free = new Stored(write.version(), Long.toString(lastToken), now, now);
         } else {
             locks.put(write.name(), stored);
+            if (isNote(write.name())) {
+                recentNotes.add(write.name());
+            }
         }
+        deleteExpiredNotes(now);
         return OptionalLong.of(now);
     }
 
-    /** Without notes, whose names have a line end. */
+    private void deleteExpiredNotes(long now) {
+        for (Iterator<String> names = recentNotes.iterator(); names.hasNext(); ) {
+            String name = names.next();
+            Stored note = read(name);
+            if (now - note.written() < StoredNote.KEPT_WITHOUT_TEXT.toNanos() / 1000) {
+                return;
+            }
+            names.remove();
+            if (note.isFree()) {
+                locks.remove(name);
+            }
+        }
+    }
+
+    /** Without notes. */
     synchronized Set<String> names() {
-        return locks.keySet().stream().filter(name -> name.indexOf('\n') < 0).collect(Collectors.toUnmodifiableSet());
+        return locks.keySet().stream().filter(name -> !isNote(name)).collect(Collectors.toUnmodifiableSet());
+    }
+
+    private static boolean isNote(String name) {
+        return name.indexOf('\n') >= 0;
     }
 
     private long micros() {

@@ -92,7 +92,7 @@ class JdbcLockBackendTests {
         backend.acquire(claim("held")).get(30, TimeUnit.SECONDS);
         assertThat(rows()).isEqualTo(2);
 
-        backend.sweep(Duration.ofSeconds(-1)).get(30, TimeUnit.SECONDS);
+        backend.deleteUnused(Duration.ofSeconds(-1));
 
         assertThat(rows()).isEqualTo(1);
         assertThat(backend.release(claim("held"), Duration.ZERO).get(30, TimeUnit.SECONDS))
@@ -104,7 +104,7 @@ class JdbcLockBackendTests {
         backend.acquire(claim("dead").withLeaseTime(Duration.ofMillis(100))).get(30, TimeUnit.SECONDS);
 
         await().untilAsserted(() -> {
-            backend.sweep(Duration.ofSeconds(-1)).get(30, TimeUnit.SECONDS);
+            backend.deleteUnused(Duration.ofSeconds(-1));
             assertThat(rows()).isZero();
         });
     }

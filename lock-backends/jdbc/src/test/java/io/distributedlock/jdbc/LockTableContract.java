@@ -6,13 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.distributedlock.LockInfo;
 import io.distributedlock.spi.queue.QueueBackend.Stored;
 import io.distributedlock.spi.queue.QueueBackend.Write;
+import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -211,6 +216,74 @@ abstract class LockTableContract {
             assertThat(stored(name).version()).as(name).isNotZero();
         }
         assertThat(stored("old").version()).isZero();
+    }
+
+    @Test
+    void cleanupReadsOneBatchAtATimeWhateverTheAgeOfItsRows() throws Exception {
+        insertMany("old", LockTable.CLEANUP_BATCH + 1);
+        age(HOUR.multipliedBy(2));
+        insertMany("fresh", LockTable.CLEANUP_BATCH);
+
+        assertThat(one.deleteFree(HOUR, "")).hasValue(PREFIX + "fresh" + (999 + LockTable.CLEANUP_BATCH));
+        assertThat(rows()).isEqualTo(2 * LockTable.CLEANUP_BATCH + 1);
+
+        try (Client client = Client.of(database())) {
+            client.backend().deleteUnused();
+        }
+        assertThat(rows()).isEqualTo(LockTable.CLEANUP_BATCH);
+    }
+
+    private void insertMany(String name, int count) throws SQLException {
+        long now = two.write(PREFIX, new Write(name + 1000, 0, 1, FREE)).orElseThrow();
+        database()
+                .execute(IntStream.range(1001, 1000 + count)
+                        .mapToObj(i -> "('%s', %d, %d, '%s')".formatted(PREFIX + name + i, i, now, FREE))
+                        .collect(Collectors.joining(
+                                ", ", "insert into distributed_lock (name, version, written, queue) values ", "")));
+    }
+
+    private int rows() throws SQLException {
+        try (Statement statement = two.connection().createStatement();
+                ResultSet count = statement.executeQuery("select count(*) from distributed_lock")) {
+            count.next();
+            return count.getInt(1);
+        }
+    }
+
+    @Test
+    void cleanupSkipsARowThatIsLocked() throws SQLException {
+        insert("a", "b", "c");
+        age(HOUR.multipliedBy(2));
+        try (Connection other = database().getConnection();
+                Statement statement = other.createStatement()) {
+            other.setAutoCommit(false);
+            statement.executeUpdate("update distributed_lock set version = 2 where name = 'test:b'");
+
+            one.deleteFree(HOUR, "");
+
+            other.commit();
+        }
+        assertThat(rows()).isOne();
+        assertThat(stored("b").version()).isEqualTo(2);
+    }
+
+    @Test
+    void cleanupDeletesNotesWithoutTextAfterAnHour() throws Exception {
+        try (Client client = Client.of(database())) {
+            client.backend().note("read", 1).get(1, TimeUnit.MINUTES);
+            client.backend().leaveNote("similar", 1, "1 0 - ").get(1, TimeUnit.MINUTES);
+            leaveNote(client, 1, "note");
+            leaveNote(client, 1, "");
+        }
+        age(HOUR.dividedBy(2));
+        one.deleteFree(Duration.ZERO, "");
+        assertThat(rows()).isEqualTo(3);
+
+        age(HOUR);
+        one.deleteFree(HOUR, "");
+
+        assertThat(rows()).isOne();
+        assertThat(stored("similar\nnote").version()).isNotZero();
     }
 
     @Test

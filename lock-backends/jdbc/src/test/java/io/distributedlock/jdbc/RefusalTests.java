@@ -69,7 +69,7 @@ class RefusalTests {
             try (Client client = Client.of(asUserWith("has_all", RIGHTS))) {
                 assertThat(client.check().findings()).isEmpty();
                 assertThat(client.release(client.acquire("a"))).isTrue();
-                client.backend().sweep(Duration.ofSeconds(-1));
+                client.backend().deleteUnused(Duration.ofSeconds(-1));
             }
         }
 

@@ -31,24 +31,8 @@ class UpkeepTests {
 
     abstract static class Contract extends LockTableContract {
 
-        private static final int MORE_THAN_A_PAGE = 60;
-
         /** A statement after which commits are written later, or at once again. */
         abstract String forgetCommits(boolean forget);
-
-        @Test
-        void rowsOfFreeLocksAreDeletedBehindManyThatStay() throws Exception {
-            try (Client client = Client.of(database())) {
-                for (int i = 0; i < MORE_THAN_A_PAGE; i++) {
-                    client.backend().leaveNote("a" + i, 1, "stays").get(10, TimeUnit.SECONDS);
-                    client.release(client.acquire("b" + i));
-                }
-
-                client.backend().sweep(Duration.ofSeconds(-1)).get(1, TimeUnit.MINUTES);
-            }
-
-            assertThat(count("distributed_lock")).isEqualTo(MORE_THAN_A_PAGE);
-        }
 
         int count(String what) throws SQLException {
             try (Connection connection = database().getConnection();

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.LongStream;
 import org.bson.BsonDocument;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterEach;
@@ -209,6 +210,7 @@ class LockCollectionTests {
             backend.acquire(kept).join();
             backend.release(kept, day).join();
             backend.leaveNote("a", 1, "note").join();
+            backend.note("only read", 1).join();
         }
         two.write(new Write("unreadable", 0, 1, "a later format"));
         insert("old");
@@ -219,6 +221,30 @@ class LockCollectionTests {
 
         assertThat(documents(client).distinct("_id.lock", String.class))
                 .containsExactlyInAnyOrder("held", "kept", "a\nnote", "unreadable", "recent");
+    }
+
+    @Test
+    void cleanupNeedsOneReadAndAtMostOneDeleteForEachBatch() {
+        insertMany("old", LockCollection.CLEANUP_BATCH + 1);
+        setAge(HOUR.multipliedBy(2));
+        insertMany("fresh", LockCollection.CLEANUP_BATCH);
+
+        one.deleteFree(HOUR);
+
+        assertThat(commands)
+                .extracting(BsonDocument::getFirstKey)
+                .containsExactly("find", "find", "delete", "find", "delete");
+        assertThat(documents(client).countDocuments()).isEqualTo(LockCollection.CLEANUP_BATCH);
+    }
+
+    private void insertMany(String name, int count) {
+        documents(client)
+                .insertMany(LongStream.rangeClosed(1, count)
+                        .mapToObj(i -> new Document("_id", new Document("namespace", "test").append("lock", name + i))
+                                .append("version", i)
+                                .append("queue", FREE)
+                                .append("written", Date.from(Instant.now())))
+                        .toList());
     }
 
     @Test
