@@ -13,15 +13,17 @@ import io.etcd.jetcd.options.PutOption;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
-/** The notes beside locks: each is a key without a lease. */
+/** The notes beside locks: each is a key, which has an etcd lease only while it has no text. */
 final class LockNotes {
 
     private final EtcdConnection connection;
     private final LockKeys locks;
+    private final EmptyNoteLeases leases;
 
     LockNotes(EtcdConnection connection, LockKeys locks) {
         this.connection = connection;
         this.locks = locks;
+        this.leases = new EmptyNoteLeases(connection);
     }
 
     CompletableFuture<StoredNote> change(String name, UnaryOperator<StoredNote> change) {
@@ -41,12 +43,30 @@ final class LockNotes {
     }
 
     private CompletableFuture<Boolean> write(ByteSequence key, Versioned<Long> note) {
+        if (note.note().note() != null) {
+            return put(key, note, PutOption.DEFAULT);
+        }
+        return leases.next().thenCompose(lease -> putWithLease(key, note, lease));
+    }
+
+    private CompletableFuture<Boolean> putWithLease(ByteSequence key, Versioned<Long> note, long lease) {
+        return put(key, note, PutOption.builder().withLeaseId(lease).build()).exceptionallyCompose(failure -> {
+            if (!EtcdFailure.isLeaseGone(failure)) {
+                return CompletableFuture.failedFuture(failure);
+            }
+            leases.forget(lease);
+            return CompletableFuture.completedFuture(false);
+        });
+    }
+
+    /** A put without a lease detaches the key from the one it had. */
+    private CompletableFuture<Boolean> put(ByteSequence key, Versioned<Long> note, PutOption option) {
         ByteSequence value = ByteSequence.from(note.note().text(), UTF_8);
         return connection
                 .send(client -> client.getKVClient()
                         .txn()
                         .If(new Cmp(key, Cmp.Op.EQUAL, CmpTarget.modRevision(note.version())))
-                        .Then(Op.put(key, value, PutOption.DEFAULT))
+                        .Then(Op.put(key, value, option))
                         .commit())
                 .thenApply(TxnResponse::isSucceeded);
     }
