@@ -24,6 +24,7 @@ final class LockNodeCache {
     private static final class Use {
         private int claims;
         private boolean exists;
+        private boolean outOfNumbers;
     }
 
     private final Map<String, Use> claimed = new HashMap<>();
@@ -33,12 +34,17 @@ final class LockNodeCache {
 
     private final Alarms alarms;
     private final Consumer<String> removal;
+    private final Consumer<String> replacement;
     private boolean sweeping;
 
-    /** @param removal deletes a node if it has no children */
-    LockNodeCache(Alarms alarms, Consumer<String> removal) {
+    /**
+     * @param removal deletes a node if it has no children
+     * @param replacement restarts the numbering of a node if it has no claims
+     */
+    LockNodeCache(Alarms alarms, Consumer<String> removal, Consumer<String> replacement) {
         this.alarms = alarms;
         this.removal = removal;
+        this.replacement = replacement;
     }
 
     synchronized void claimed(String lock) {
@@ -60,23 +66,35 @@ final class LockNodeCache {
         }
     }
 
+    /** Has the node of a claimed lock replaced when the last claim of this instance has left it. */
+    synchronized void ranOutOfNumbers(String lock) {
+        Use use = claimed.get(lock);
+        if (use != null) {
+            use.outOfNumbers = true;
+        }
+    }
+
     /** Follows each {@link #claimed}. */
     void left(String lock) {
-        List<String> superfluous;
+        List<String> superfluous = List.of();
+        boolean outOfNumbers;
         synchronized (this) {
             Use use = claimed.get(lock);
             if (use == null || --use.claims > 0) {
                 return;
             }
             claimed.remove(lock);
-            if (!use.exists) {
-                return;
+            outOfNumbers = use.outOfNumbers;
+            if (use.exists) {
+                idle.put(lock, System.nanoTime());
+                sweepLater();
+                superfluous = takeIdle(idle.size() - MAX_IDLE, 0);
             }
-            idle.put(lock, System.nanoTime());
-            sweepLater();
-            superfluous = takeIdle(idle.size() - MAX_IDLE, 0);
         }
         superfluous.forEach(removal);
+        if (outOfNumbers) {
+            replacement.accept(lock);
+        }
     }
 
     private void sweep() {
