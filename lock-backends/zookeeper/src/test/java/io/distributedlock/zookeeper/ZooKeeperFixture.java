@@ -80,6 +80,7 @@ class ZooKeeperFixture implements BackendFixture {
     public Collection<String> leftovers() {
         String base = "/locks/" + namespace;
         return server.children(base).stream()
+                .filter(node -> !node.equals("#notes"))
                 .filter(lock -> server.children(base + "/" + lock).stream().anyMatch(child -> !child.equals("note")))
                 .toList();
     }
