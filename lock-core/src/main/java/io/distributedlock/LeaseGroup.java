@@ -34,7 +34,7 @@ public interface LeaseGroup extends AutoCloseable {
         leases().forEach(lease -> lease.extend(time));
     }
 
-    /** Closes all leases, the last taken first. Never throws. */
+    /** Closes all leases together, the last taken first. Never throws. */
     @Override
     void close();
 }

@@ -2,7 +2,7 @@ package io.distributedlock;
 
 import org.jspecify.annotations.Nullable;
 
-/** The store was not reachable, too slow, or refused a command. Nothing was run. */
+/** The store was not reachable, too slow, or refused a command, or too many calls were waiting. Nothing was run. */
 public final class LockBackendException extends LockException {
 
     private static final long serialVersionUID = 1L;

@@ -2,10 +2,13 @@ package io.distributedlock.engine;
 
 import io.distributedlock.Lease;
 import io.distributedlock.LeaseGroup;
+import io.distributedlock.internal.GroupRelease;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** Leases taken together. */
-record DefaultLeaseGroup(List<Lease> leases) implements LeaseGroup {
+record DefaultLeaseGroup(List<LeaseHandle> handles) implements LeaseGroup {
 
     static DefaultLeaseGroup of(List<LeaseHandle> handles) {
         if (handles.size() > 1) {
@@ -16,16 +19,32 @@ record DefaultLeaseGroup(List<Lease> leases) implements LeaseGroup {
 
     /** Releases what was taken of a group that cannot be had as a whole: the last first, and no transaction keeps them. */
     static void giveBack(List<LeaseHandle> taken) {
-        for (int i = taken.size() - 1; i >= 0; i--) {
-            taken.get(i).waiveMinHoldTime();
-            taken.get(i).release();
+        taken.forEach(LeaseHandle::waiveMinHoldTime);
+        release(taken);
+    }
+
+    private static void release(List<LeaseHandle> handles) {
+        if (handles.size() <= GroupRelease.AT_ONCE || handles.get(0).belongsToThread()) {
+            GroupRelease.release(handles);
+        } else {
+            GroupRelease.releaseAsync(handles);
         }
     }
 
     @Override
+    public List<Lease> leases() {
+        return Collections.unmodifiableList(handles);
+    }
+
+    @Override
     public void close() {
-        for (int i = leases.size() - 1; i >= 0; i--) {
-            leases.get(i).close();
+        List<LeaseHandle> now = new ArrayList<>();
+        for (int i = handles.size() - 1; i >= 0; i--) {
+            if (handles.get(i).isReleasedByClose()) {
+                now.add(handles.get(i));
+            }
         }
+        Collections.reverse(now);
+        release(now);
     }
 }

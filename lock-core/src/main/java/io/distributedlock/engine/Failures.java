@@ -77,6 +77,34 @@ final class Failures {
                 name, "Lock '%s' was not acquired: this LockManager is shut down".formatted(name), null);
     }
 
+    static LockBackendException tooManyWaiting(String name, int limit) {
+        return new LockBackendException(
+                name,
+                "Lock '%s' was not acquired: this instance has reached its limit of %d waiting calls. Check that the store replies, start fewer calls at a time, or raise lock.limits.max-waiting-calls (LockEngineBuilder.maxWaitingCalls)"
+                        .formatted(name, limit),
+                null);
+    }
+
+    static IllegalArgumentException tooManyNames(String name, int count, int limit) {
+        return new IllegalArgumentException(
+                "One call may acquire at most %d locks, but this one requests %d, among them '%s'. Use one lock that covers them, split the work, or raise lock.limits.max-names-per-call (LockEngineBuilder.maxNamesPerCall)"
+                        .formatted(limit, count, name));
+    }
+
+    LockBackendException groupTooSlow(String name, int acquired, int count, Duration waitTime) {
+        return new LockBackendException(
+                name,
+                "Lock '%s' was not acquired: %s granted only %d of the call's %d locks within the waitTime of %d ms and %d ms more. Raise the waitTime, or request fewer locks in one call"
+                        .formatted(
+                                name,
+                                backend,
+                                acquired,
+                                count,
+                                waitTime.toMillis(),
+                                StartupCheck.REPLY_TIME.toMillis()),
+                null);
+    }
+
     static LockInterruptedException interrupted(String name, InterruptedException cause) {
         return new LockInterruptedException(name, "Interrupted while waiting for lock '%s'".formatted(name), cause);
     }

@@ -17,13 +17,18 @@ import java.util.TreeMap;
  */
 record ResolvedRequests(List<ResolvedRequest> inOrder, Duration waitTime, ClockReading since, EngineClock clock) {
 
-    static ResolvedRequests of(Collection<LockRequest> requests, RequestResolver resolver, EngineClock clock) {
+    static ResolvedRequests of(
+            Collection<LockRequest> requests, int maxNames, RequestResolver resolver, EngineClock clock) {
         if (requests.isEmpty()) {
             throw new IllegalArgumentException("At least one LockRequest is required");
         }
         Map<String, ResolvedRequest> byName = new TreeMap<>();
-        requests.forEach(
-                request -> byName.merge(request.name(), resolver.resolve(request), ResolvedRequests::stricter));
+        for (LockRequest request : requests) {
+            byName.merge(request.name(), resolver.resolve(request), ResolvedRequests::stricter);
+            if (byName.size() > maxNames) {
+                throw Failures.tooManyNames(request.name(), requests.size(), maxNames);
+            }
+        }
         Duration wait = byName.values().stream()
                 .map(ResolvedRequest::waitTime)
                 .min(Duration::compareTo)
@@ -50,5 +55,19 @@ record ResolvedRequests(List<ResolvedRequest> inOrder, Duration waitTime, ClockR
     ResolvedRequest withinTime(ResolvedRequest one) {
         Duration left = waitTime.minusNanos(clock.nanos() - since.nanos());
         return one.withinGroup(left.isNegative() ? Duration.ZERO : left, waitTime, since);
+    }
+
+    /** One of them, to be taken only if it is free. */
+    ResolvedRequest withoutWait(ResolvedRequest one) {
+        return one.withinGroup(Duration.ZERO, waitTime, since);
+    }
+
+    boolean hasTimeLeft() {
+        return ends() - clock.nanos() > 0;
+    }
+
+    /** When the wait time is over, a reading of the monotonic clock. */
+    long ends() {
+        return since.nanos() + waitTime.toNanos();
     }
 }

@@ -1,0 +1,38 @@
+package io.distributedlock.engine;
+
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Limits the calls that wait for a lock, so that an unreachable store cannot fill the heap with them. */
+final class WaitingCalls {
+
+    private final int limit;
+    private final AtomicInteger waiting = new AtomicInteger();
+
+    WaitingCalls(int limit) {
+        this.limit = limit;
+    }
+
+    /**
+     * Counts a call once for each lock that it requests at the same time.
+     *
+     * @return how many of these locks it may request, to be passed to {@link #leave}; at least one
+     * @throws io.distributedlock.LockBackendException if the limit is reached
+     */
+    int admit(String name, int locks) {
+        while (true) {
+            int before = waiting.get();
+            if (before >= limit) {
+                throw Failures.tooManyWaiting(name, limit);
+            }
+            // At most half of what is left, so that one call with many locks does not keep all others out.
+            int admitted = Math.max(1, Math.min(locks, (limit - before) / 2));
+            if (waiting.compareAndSet(before, before + admitted)) {
+                return admitted;
+            }
+        }
+    }
+
+    void leave(int locks) {
+        waiting.addAndGet(-locks);
+    }
+}

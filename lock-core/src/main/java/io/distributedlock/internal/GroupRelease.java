@@ -1,0 +1,75 @@
+package io.distributedlock.internal;
+
+import io.distributedlock.Lease;
+import io.distributedlock.ReleaseOutcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Releases several leases in one round trip, the last one first. Very many go in batches, so that requests for other locks do
+ * not queue behind all of them. If the store does not reply to a batch, the rest follows at once.
+ */
+public final class GroupRelease {
+
+    /** How many requests one call has in flight. */
+    public static final int AT_ONCE = 256;
+
+    /** A lease that can send its release without waiting for the reply yet. */
+    public interface TwoSteps {
+
+        /** Sends the release. The result does the rest of {@link Lease#release}, and must be called once. */
+        Supplier<ReleaseOutcome> startRelease();
+    }
+
+    private GroupRelease() {}
+
+    /** As {@link Lease#release} for each. */
+    public static void release(List<? extends Lease> leases) {
+        int left = leases.size();
+        boolean replies = true;
+        while (left > 0) {
+            int end = replies ? Math.max(0, left - AT_ONCE) : 0;
+            List<Supplier<ReleaseOutcome>> sent = new ArrayList<>();
+            while (left > end) {
+                Lease lease = leases.get(--left);
+                sent.add(lease instanceof TwoSteps steps ? steps.startRelease() : lease::release);
+            }
+            for (Supplier<ReleaseOutcome> reply : sent) {
+                replies &= reply.get() != ReleaseOutcome.UNKNOWN;
+            }
+        }
+    }
+
+    /** As {@link Lease#releaseAsync} for each. Completes when all have their outcome. */
+    public static CompletableFuture<Void> releaseAsync(List<? extends Lease> leases) {
+        return releaseAsync(leases, AT_ONCE);
+    }
+
+    private static CompletableFuture<Void> releaseAsync(List<? extends Lease> leases, int batchSize) {
+        int end = Math.max(0, leases.size() - batchSize);
+        List<CompletableFuture<ReleaseOutcome>> sent = new ArrayList<>();
+        for (int i = leases.size() - 1; i >= end; i--) {
+            sent.add(send(leases.get(i)));
+        }
+        CompletableFuture<Void> batch = CompletableFuture.allOf(sent.toArray(CompletableFuture[]::new));
+        if (end == 0) {
+            return batch;
+        }
+        // A batch that is complete already did not wait for the store, so there is nothing to pace the next one by.
+        boolean isPaced = !batch.isDone();
+        return batch.handle((done, failure) ->
+                        failure == null && sent.stream().noneMatch(reply -> reply.join() == ReleaseOutcome.UNKNOWN))
+                .thenCompose(replies -> releaseAsync(leases.subList(0, end), isPaced && replies ? AT_ONCE : end))
+                .thenCompose(rest -> batch);
+    }
+
+    private static CompletableFuture<ReleaseOutcome> send(Lease lease) {
+        try {
+            return lease.releaseAsync().toCompletableFuture();
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+}
