@@ -5,11 +5,20 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** Limits the calls that wait for a lock, so that an unreachable store cannot fill the heap with them. */
 final class WaitingCalls {
 
+    private static final int DEFAULT_LIMIT = 50_000;
+
+    /** Twice what a call takes while Redis does not reply, so that half of the heap is left. */
+    private static final int HEAP_BYTES_PER_CALL = 10_000;
+
     private final int limit;
     private final AtomicInteger waiting = new AtomicInteger();
 
     WaitingCalls(int limit) {
         this.limit = limit;
+    }
+
+    static int defaultLimit(long maxHeapBytes) {
+        return (int) Math.min(DEFAULT_LIMIT, maxHeapBytes / HEAP_BYTES_PER_CALL);
     }
 
     /**

@@ -45,6 +45,8 @@ final class UnknownKeys {
 
     UnknownKeys() {
         collect(LOCK, LockProperties.class);
+        groups.add(LOCK.append("limits"));
+        collect(LOCK.append("limits"), LockLimitsProperties.class);
     }
 
     private void collect(ConfigurationPropertyName group, Class<?> type) {
