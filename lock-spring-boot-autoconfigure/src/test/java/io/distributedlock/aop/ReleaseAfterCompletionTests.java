@@ -17,7 +17,7 @@ class ReleaseAfterCompletionTests {
     void transactionMayEndWhereItTakesNoMoreCallbacks() {
         try (LockEngine locks = LockEngine.builder(new InMemoryLockBackend()).build()) {
             List<TransactionSynchronization> callbacks =
-                    List.of(new ReleaseAfterCompletion(locks.acquire(LockRequest.of("order")), false));
+                    List.of(new ReleaseAfterCompletion(List.of(locks.acquire(LockRequest.of("order"))), false));
 
             TransactionSynchronizationUtils.invokeAfterCommit(callbacks);
             assertThat(locks.held()).hasSize(1);
