@@ -44,7 +44,7 @@ public final class Keyspace {
     }
 
     public boolean isQueued(LockClaim claim) {
-        return reply(commands.zrange(keys.ofLock(claim.name())[2], 0, -1)).stream()
+        return reply(commands.zrange(keys.ofLock(claim.name()).queue(), 0, -1)).stream()
                 .anyMatch(waiting -> waiting.startsWith(claim.holder() + " "));
     }
 
@@ -64,8 +64,7 @@ public final class Keyspace {
         }
         return expiries.keySet().stream()
                 .filter(key -> !key.equals(keys.run()))
-                .filter(key -> !(key.endsWith(":token") || key.endsWith(":note") || key.contains("}:gone:"))
-                        || reply(expiries.get(key)) == -1)
+                .filter(key -> !key.matches("(?s).*}:(tokens?|note|gone:.*)") || reply(expiries.get(key)) == -1)
                 .toList();
     }
 }

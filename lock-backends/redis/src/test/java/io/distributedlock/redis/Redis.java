@@ -8,11 +8,18 @@ import io.lettuce.core.RedisURI;
 import io.lettuce.core.ScriptOutputType;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.sync.RedisCommands;
+import io.lettuce.core.cluster.SlotHash;
+import io.lettuce.core.codec.StringCodec;
+import io.lettuce.core.output.StatusOutput;
+import io.lettuce.core.protocol.CommandArgs;
+import io.lettuce.core.protocol.CommandType;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import io.lettuce.core.resource.ClientResources;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** A namespace in a real server: builds backends for it, and reads past them. */
 public final class Redis implements AutoCloseable {
@@ -89,11 +96,34 @@ public final class Redis implements AutoCloseable {
     }
 
     public String queue(String name) {
-        return keys.ofLock(name)[2];
+        return keys.ofLock(name).queue();
+    }
+
+    /** Creates a user with the ACL of docs/operations/redis.md, and returns the address with its credentials. */
+    RedisURI asUserOfLocks() {
+        String rules = "on >secret resetkeys ~{" + namespace + ":* resetchannels &{" + namespace
+                + ":* +@connection +eval +evalsha +script|load +time +subscribe +unsubscribe +publish +pubsub"
+                + " +config|get +get +mget +set +del +exists +pttl +pexpire +zadd +zcard +zrange +zrem +zscore"
+                + " +zpopmin +hget +hset +hdel";
+        CommandArgs<String, String> arguments =
+                new CommandArgs<>(StringCodec.UTF8).add("SETUSER").add(namespace);
+        List.of(rules.split(" ")).forEach(arguments::add);
+        commands.dispatch(CommandType.ACL, new StatusOutput<>(StringCodec.UTF8), arguments);
+        return RedisURI.builder(uri).withAuthentication(namespace, "secret").build();
+    }
+
+    /** Returns other names whose locks are in the hash slot of this one. */
+    public List<String> namesInSlotOf(String name, int count) {
+        int slot = SlotHash.getSlot(keys.lock(name));
+        return IntStream.iterate(0, i -> i + 1)
+                .mapToObj(i -> "neighbor-" + i)
+                .filter(other -> SlotHash.getSlot(keys.lock(other)) == slot)
+                .limit(count)
+                .toList();
     }
 
     long lastToken(String name) {
-        return Long.parseLong(commands.get(keys.ofLock(name)[1]));
+        return Long.parseLong(commands.get(keys.ofLock(name).slotToken()));
     }
 
     /** Returns how often the server ran a script. */

@@ -199,6 +199,18 @@ class RedisClusterTests extends ClosingTests {
     }
 
     @Test
+    void theLastTokenMovesWithItsHashSlot() {
+        String name = names().get(0);
+        long ahead = Duration.ofDays(40_000).toMillis() * 1_000;
+        at(redis.serverOf(name)).set(redis.keys.ofLock(name).slotToken(), Long.toString(ahead));
+
+        slotMove(name).all();
+        redis.look();
+
+        assertThat(held(one::acquire, claim(name, LONG, LONG)).token()).isEqualTo(ahead + 1);
+    }
+
+    @Test
     void tokensGrowOverAFailover() {
         List<String> names = names();
         List<Long> tokens = new ArrayList<>();

@@ -148,7 +148,7 @@ class RedisHandOffTests extends AbstractRedisTests {
 
         assertThat(one.replay(withdrawn, one.channel)).succeedsWithin(PATIENCE).isEqualTo(new AcquireReply.Gone());
         assertThat(redis.commands().exists(redis.keys.lock("a"))).isZero();
-        assertThat(redis.commands().pttl(redis.keys.ofClaim("a", withdrawn.holder())[5]))
+        assertThat(redis.commands().pttl(redis.keys.ofLock("a").tombstone(withdrawn.holder())))
                 .isBetween(1L, LONG.multipliedBy(2).toMillis());
     }
 
@@ -159,7 +159,7 @@ class RedisHandOffTests extends AbstractRedisTests {
         one.release(holder).join();
 
         assertThat(redis.commands().keys("{" + redis.namespace + ":*"))
-                .containsExactly(redis.keys.lock("a") + ":token");
+                .containsExactly(redis.keys.ofLock("a").slotToken());
     }
 
     @Test

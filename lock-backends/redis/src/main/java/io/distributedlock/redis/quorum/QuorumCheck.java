@@ -29,7 +29,7 @@ final class QuorumCheck {
     private final LockBackend backend;
     private final QuorumNodes nodes;
 
-    /** Always the same, because nodes keep the last token of each name for long. */
+    /** Always the same, so that checks leave a single token key of a hash slot. */
     private final String name = "health-check-" + UUID.randomUUID();
 
     QuorumCheck(LockBackend backend, QuorumNodes nodes) {

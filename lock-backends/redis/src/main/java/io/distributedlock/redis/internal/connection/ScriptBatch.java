@@ -6,6 +6,7 @@ import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.protocol.CommandArgs;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -22,9 +23,6 @@ final class ScriptBatch extends CommandArgs<String, String> implements EvalComma
 
     /** So many keep the server busy for well below a millisecond, or for two if all locks are contended. */
     static final int LIMIT = 64;
-
-    /** Lease time with lock-delay, number of tokens, and how the claim is queued: the same for all acquires of a batch. */
-    private static final int[] SHARED_ARGUMENTS = {2, 4, 6};
 
     private final AtomicBoolean crossSlot;
 
@@ -56,14 +54,9 @@ final class ScriptBatch extends CommandArgs<String, String> implements EvalComma
     }
 
     private boolean fits(ScriptRequest<?> request) {
-        if (request.isAcquire() && !acquires.isEmpty()) {
-            for (int shared : SHARED_ARGUMENTS) {
-                if (!request.hasSameArgument(shared, acquires.get(0))) {
-                    return false;
-                }
-            }
-        }
-        return true;
+        return !request.isAcquire()
+                || acquires.isEmpty()
+                || request.acquireArguments().canShareBatchWith(acquires.get(0).acquireArguments());
     }
 
     void sendOn(RedisAsyncCommands<String, String> redis) {
@@ -137,41 +130,43 @@ final class ScriptBatch extends CommandArgs<String, String> implements EvalComma
         if (releases.size() + acquires.size() == 1) {
             return (acquires.isEmpty() ? releases : acquires).get(0).encoded(withText);
         }
+        return Script.BATCH.encoded(withText, keys(), arguments());
+    }
+
+    /** In the sections that {@code batch.lua} names. */
+    private String[] keys() {
+        List<ScriptKeys> ofAll = all().stream().map(ScriptRequest::keys).toList();
+        List<ScriptKeys> ofReleases = ofAll.subList(0, releases.size());
+        List<ScriptKeys> ofAcquires = ofAll.subList(releases.size(), ofAll.size());
         List<String> keys = new ArrayList<>();
-        List<String> arguments = new ArrayList<>();
-        addKeys(keys);
-        addArguments(arguments);
-        return Script.BATCH.encoded(withText, keys.toArray(String[]::new), arguments.toArray(String[]::new));
+        ofAll.forEach(request -> keys.add(request.lock()));
+        ofAcquires.forEach(acquire -> keys.add(acquire.slotToken()));
+        ofAcquires.forEach(acquire -> keys.add(acquire.nameToken()));
+        acquires.forEach(acquire -> keys.add(acquire.tombstone()));
+        ofAll.forEach(request -> keys.add(request.queue()));
+        ofAll.forEach(request -> keys.add(request.holders()));
+        ofAll.forEach(request -> keys.add(request.leases()));
+        ofReleases.forEach(release -> keys.add(release.slotToken()));
+        ofReleases.forEach(release -> keys.add(release.nameToken()));
+        return keys.toArray(String[]::new);
     }
 
-    private void addKeys(List<String> keys) {
-        releases.forEach(release -> keys.add(release.key(0)));
+    /** In the order in which {@code batch.lua} reads them. */
+    private String[] arguments() {
+        List<String> all = new ArrayList<>();
+        String releaseCount = Integer.toString(releases.size());
+        if (acquires.isEmpty()) {
+            Collections.addAll(all, releases.get(0).releaseArguments().tokenRetention(), releaseCount, "", "", "");
+        } else {
+            AcquireArguments shared = acquires.get(0).acquireArguments();
+            Collections.addAll(
+                    all, shared.tokenRetention(), releaseCount, shared.lease(), shared.tokens(), shared.terms());
+        }
+        releases.forEach(release -> all.add(release.releaseArguments().holder()));
         for (ScriptRequest<?> acquire : acquires) {
-            keys.add(acquire.key(0));
-            keys.add(acquire.key(1));
-            keys.add(acquire.key(5));
+            AcquireArguments own = acquire.acquireArguments();
+            Collections.addAll(all, own.holder(), own.waitTime(), own.info());
         }
-        releases.forEach(release -> keys.add(release.key(2)));
-        acquires.forEach(acquire -> keys.add(acquire.key(2)));
-        releases.forEach(release -> keys.add(release.key(1)));
-        for (ScriptRequest<?> request : all()) {
-            keys.add(request.key(3));
-            keys.add(request.key(4));
-        }
-    }
-
-    private void addArguments(List<String> arguments) {
-        ScriptRequest<?> first = acquires.isEmpty() ? null : acquires.get(0);
-        arguments.add((first == null ? releases.get(0) : first).argument(0));
-        arguments.add(Integer.toString(releases.size()));
-        for (int shared : SHARED_ARGUMENTS) {
-            arguments.add(first == null ? "" : first.argument(shared));
-        }
-        releases.forEach(release -> arguments.add(release.argument(1)));
-        for (ScriptRequest<?> acquire : acquires) {
-            arguments.add(acquire.argument(1));
-            arguments.add(acquire.argument(3));
-            arguments.add(acquire.argument(5));
-        }
+        return all.toArray(String[]::new);
     }
 }

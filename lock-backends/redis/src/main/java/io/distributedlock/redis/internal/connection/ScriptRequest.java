@@ -29,24 +29,26 @@ final class ScriptRequest<T> implements EvalCommand<T> {
         return script == Script.ACQUIRE;
     }
 
-    /** Whether it frees a lock and does nothing else: keeps no name, leaves no tombstone, removes nothing from the queue. */
+    /** Whether it is a {@linkplain ReleaseArguments#plain plain} release. */
     boolean isPlainRelease() {
-        return script == Script.RELEASE
-                && arguments[2].isEmpty()
-                && arguments[3].equals("0")
-                && arguments[4].equals("0");
+        return script == Script.RELEASE && releaseArguments().isPlain();
     }
 
-    boolean hasSameArgument(int index, ScriptRequest<?> other) {
-        return arguments[index].equals(other.arguments[index]);
+    AcquireArguments acquireArguments() {
+        return AcquireArguments.of(arguments);
     }
 
-    String key(int index) {
-        return keys[index];
+    ReleaseArguments releaseArguments() {
+        return ReleaseArguments.of(arguments);
     }
 
-    String argument(int index) {
-        return arguments[index];
+    ScriptKeys keys() {
+        return ScriptKeys.of(keys);
+    }
+
+    /** Only of an acquire. */
+    String tombstone() {
+        return ScriptKeys.tombstoneOf(keys);
     }
 
     @Override

@@ -7,7 +7,6 @@ import io.distributedlock.redis.internal.connection.Script;
 import io.distributedlock.redis.internal.connection.SharedConnection;
 import io.distributedlock.spi.support.Causes;
 import io.lettuce.core.RedisURI;
-import io.lettuce.core.cluster.SlotHash;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -41,7 +40,7 @@ final class ClusterCall<T> {
         this.script = script;
         this.keys = keys;
         this.arguments = arguments;
-        this.slot = SlotHash.getSlot(keys[0]);
+        this.slot = HashSlots.of(keys[0]);
     }
 
     CompletableFuture<T> run() {

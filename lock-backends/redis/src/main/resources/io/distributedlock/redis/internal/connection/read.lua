@@ -1,1 +1,1 @@
-local value, latest, gone = unpack(redis.call('mget', lock, last, unpack(KEYS, 6)))
+local value, ofSlot, ofName, gone = unpack(redis.call('mget', lock, slotToken, nameToken, unpack({tombstone})))

@@ -8,7 +8,6 @@ local function look(count, at)
 end
 
 -- A server that has reached its maxmemory refuses SET as the first write of a script: another write precedes each.
-local keep, tombstone = ARGV[4], ARGV[5]
 local turn, ends, from
 if had and keep ~= '0' then
   redis.call('pexpire', lock, keep)
@@ -18,11 +17,11 @@ elseif had then
   turn = advance(nil, head)
   if value and string.find(value, mine, 1, true) == 1 then redis.call('del', lock) end
 else
-  ends = leave(ARGV[2], keep)
+  ends = leave(holder, keep)
   had = ends ~= nil
   if not had then
     -- Rare: a lost lease, or a claim that its client has forgotten.
-    local entries = ARGV[3] ~= '' and {ARGV[3]} or redis.call('zrange', queue, 0, -1)
+    local entries = queuedClaim ~= '' and {queuedClaim} or redis.call('zrange', queue, 0, -1)
     for _, entry in ipairs(entries) do
       if string.find(entry, mine, 1, true) == 1 then redis.call('zrem', queue, entry) end
     end
@@ -36,8 +35,8 @@ elseif ends and from and from < ends then
   -- The first claim may have its turn earlier than it was told: it counted on the lease that is gone now.
   look(1, from)
 end
-if tombstone ~= '0' then
-  redis.call('del', KEYS[6])
-  redis.call('set', KEYS[6], '', 'px', tombstone)
+if tombstoneTime ~= '0' then
+  redis.call('del', tombstone)
+  redis.call('set', tombstone, '', 'px', tombstoneTime)
 end
 return (had and 1 or 0) + (turn == 'more' and 2 or 0)

@@ -207,6 +207,47 @@ class ScriptBatchTests extends AbstractRedisTests {
     }
 
     @Test
+    void aBatchContinuesAboveTheTokenOfTheHashSlot() {
+        long ahead = Duration.ofDays(40_000).toMillis() * 1_000;
+        redis.commands().set(redis.keys.ofLock("a").slotToken(), Long.toString(ahead));
+        CompletableFuture<Object> granted = claimed(batch, claim("a", LONG, LONG));
+        claimed(batch, claim("b", LONG, LONG));
+
+        send(batch);
+
+        assertThat(tokenOf(granted)).isEqualTo(ahead + 1);
+    }
+
+    @Test
+    void aBatchDoesNotLowerTheTokenOfAHashSlotThatItHasRaised() {
+        long ahead = Duration.ofDays(40_000).toMillis() * 1_000;
+        ScriptKeys keys = redis.keys.ofLock("a");
+        redis.commands().set(keys.nameToken(), Long.toString(ahead));
+        claimed(batch, claim("a", LONG, LONG));
+        claimed(batch, claim(redis.namesInSlotOf("a", 1).get(0), LONG, LONG));
+
+        send(batch);
+
+        assertThat(Long.parseLong(redis.commands().get(keys.slotToken()))).isGreaterThan(ahead);
+    }
+
+    @Test
+    void aQueueIsNoticedBesideTheTokenOfAnEarlierVersion() {
+        granted(claim("a", LONG, LONG));
+        LockClaim waiter = claim("a", LONG, LONG);
+        sent(waiter);
+        redis.commands().del(redis.keys.lock("a"));
+        redis.commands().set(redis.keys.ofLock("b").nameToken(), "1");
+        claimed(batch, claim("a", LONG, LONG));
+        CompletableFuture<Object> granted = claimed(batch, claim("b", LONG, LONG));
+
+        send(batch);
+
+        assertThat(redis.stored.isHeldBy(waiter)).isTrue();
+        assertThat(tokenOf(granted)).isGreaterThan(1);
+    }
+
+    @Test
     void theLastOfARangeOfTokensIsStored() {
         LockClaim range = claim("a", LONG, LONG).withTokens(65);
         CompletableFuture<Object> granted = claimed(batch, range);
@@ -215,14 +256,14 @@ class ScriptBatchTests extends AbstractRedisTests {
         send(batch);
 
         assertThat(granted.join()).asString().endsWith(" 65");
-        assertThat(redis.commands().get(redis.keys.lock("a") + ":token"))
+        assertThat(redis.commands().get(redis.keys.ofLock("a").slotToken()))
                 .isEqualTo(Long.toString(tokenOf(granted) + 64));
     }
 
     @Test
     void aClaimThatWasReleasedBeforeItArrivedGetsNothing() {
         LockClaim gone = claim("a", LONG, LONG);
-        redis.commands().set(redis.keys.ofClaim("a", gone.holder())[5], "");
+        redis.commands().set(redis.keys.ofLock("a").tombstone(gone.holder()), "");
         CompletableFuture<Object> refused = claimed(batch, gone);
         CompletableFuture<Object> granted = claimed(batch, claim("b", LONG, LONG));
 
@@ -266,7 +307,7 @@ class ScriptBatchTests extends AbstractRedisTests {
     @Test
     void onlyKeysThatTheRequestsNameAreUsed() {
         String prefix = redis.keys.lock("a");
-        String[] keys = IntStream.range(0, 6).mapToObj(i -> prefix + i).toArray(String[]::new);
+        String[] keys = IntStream.range(0, 7).mapToObj(i -> prefix + i).toArray(String[]::new);
         released(batch, granted(claim("b", LONG, LONG)));
         for (String reader : List.of("one", "two")) {
             String[] arguments = {KEEP_TOKEN, reader, "60000", "0", "1", "s0 shop& host& main", inbox + " 2000 0 0"};
@@ -275,8 +316,8 @@ class ScriptBatchTests extends AbstractRedisTests {
 
         send(batch);
 
-        assertThat(redis.commands().keys(prefix + "*")).containsOnly(keys[0], keys[1], keys[3], keys[4]);
-        assertThat(redis.commands().hkeys(keys[3])).contains("one", "two");
+        assertThat(redis.commands().keys(prefix + "*")).contains(keys[0], keys[2]).isSubsetOf(keys);
+        assertThat(redis.commands().hkeys(keys[4])).contains("one", "two");
     }
 
     @Test
@@ -348,7 +389,7 @@ class ScriptBatchTests extends AbstractRedisTests {
 
     private CompletableFuture<Object> released(ScriptBatch by, LockClaim claim) {
         CompletableFuture<Object> answer = new CompletableFuture<>();
-        String[] arguments = {KEEP_TOKEN, claim.holder(), "", "0", "0"};
+        String[] arguments = ReleaseArguments.plain(KEEP_TOKEN, claim.holder()).toArray();
         assertThat(by.add(request(Script.RELEASE, claim, arguments, answer))).isTrue();
         return answer;
     }
@@ -386,7 +427,8 @@ class ScriptBatchTests extends AbstractRedisTests {
 
     private ScriptRequest<Object> request(
             Script script, LockClaim claim, String[] arguments, CompletableFuture<Object> answer) {
-        String[] keys = redis.keys.ofClaim(claim.name(), claim.holder());
+        ScriptKeys lock = redis.keys.ofLock(claim.name());
+        String[] keys = script == Script.ACQUIRE ? lock.withTombstone(claim.holder()) : lock.toArray();
         return new ScriptRequest<>(script, keys, arguments, (value, failure) -> {
             if (failure == null) {
                 answer.complete(value);

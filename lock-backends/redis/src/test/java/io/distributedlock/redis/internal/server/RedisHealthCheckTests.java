@@ -58,10 +58,10 @@ class RedisHealthCheckTests extends AbstractRedisTests {
 
             assertThat(checks).allSatisfy(check -> assertThat(check).succeedsWithin(Duration.ofSeconds(20)));
         }
-        assertThat(redis.commands().keys("{locks:health-check*")).isNotEmpty().allSatisfy(key -> {
-            assertThat(key).endsWith(":token");
-            assertThat(redis.commands().pttl(key)).isPositive();
-        });
+        assertThat(redis.commands().keys("{locks:health-check*")).allMatch(key -> key.endsWith(":token"));
+        assertThat(redis.commands().keys("{locks:*}:tokens"))
+                .isNotEmpty()
+                .allSatisfy(key -> assertThat(redis.commands().pttl(key)).isPositive());
     }
 
     @Test
@@ -73,7 +73,7 @@ class RedisHealthCheckTests extends AbstractRedisTests {
             }
         }
 
-        assertThat(redis.commands().keys("{repeated:*")).hasSize(1);
+        assertThat(redis.commands().keys("{repeated:*:tokens")).hasSize(1);
     }
 
     @Test

@@ -1,0 +1,39 @@
+package io.distributedlock.redis.internal.connection;
+
+/**
+ * The arguments of {@link Script#RELEASE}, in the order in which it reads them. Times are in milliseconds.
+ *
+ * @param tokenRetention how long the last token of the hash slot is kept
+ * @param holder as it is stored
+ * @param queuedClaim the holder's claim as it is queued; empty if unknown
+ * @param keep how long the name stays taken; 0 = not at all
+ * @param tombstoneTime how long the holder's tombstone lasts; 0 = none is written
+ */
+public record ReleaseArguments(
+        String tokenRetention, String holder, String queuedClaim, String keep, String tombstoneTime) {
+
+    private static final int PLAIN_LENGTH = 2;
+
+    /** Frees a lock and does nothing else: keeps no name, leaves no tombstone, names no queued claim. */
+    public static ReleaseArguments plain(String tokenRetention, String holder) {
+        return new ReleaseArguments(tokenRetention, holder, "", "0", "0");
+    }
+
+    /** The reverse of {@link #toArray}. */
+    static ReleaseArguments of(String[] all) {
+        return all.length == PLAIN_LENGTH
+                ? plain(all[0], all[1])
+                : new ReleaseArguments(all[0], all[1], all[2], all[3], all[4]);
+    }
+
+    /** A plain release omits its last three arguments, which the script has as defaults. */
+    public String[] toArray() {
+        return isPlain()
+                ? new String[] {tokenRetention, holder}
+                : new String[] {tokenRetention, holder, queuedClaim, keep, tombstoneTime};
+    }
+
+    boolean isPlain() {
+        return queuedClaim.isEmpty() && keep.equals("0") && tombstoneTime.equals("0");
+    }
+}
