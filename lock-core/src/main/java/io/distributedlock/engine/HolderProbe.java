@@ -83,7 +83,9 @@ final class HolderProbe {
             return !others.isEmpty();
         }
         boolean isFull = wanted.permits() > 0 && others.size() >= wanted.permits();
-        return isFull || others.stream().anyMatch(other -> other.mode() == LockMode.EXCLUSIVE) || isBehind(lock, claims);
+        return isFull
+                || others.stream().anyMatch(other -> other.mode() == LockMode.EXCLUSIVE)
+                || isBehind(lock, claims);
     }
 
     /** Shared claims wait behind each claim that came before them. */

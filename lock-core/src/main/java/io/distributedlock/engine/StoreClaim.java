@@ -1,7 +1,7 @@
 package io.distributedlock.engine;
 
-import java.util.List;
 import io.distributedlock.spi.LockClaim;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A claim in the store for the callers in a {@link LocalQueue}. {@link ClaimSender} sends it. */

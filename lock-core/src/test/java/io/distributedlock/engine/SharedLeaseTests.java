@@ -26,7 +26,9 @@ class SharedLeaseTests extends EngineFixture {
                 other.acquireAsync(shared).join());
 
         assertThat(leases).extracting(Lease::fencingToken).doesNotHaveDuplicates();
-        assertThat(backend.acquires.get(0).tokens()).as("tokens for a lone caller").isOne();
+        assertThat(backend.acquires.get(0).tokens())
+                .as("tokens for a lone caller")
+                .isOne();
         leases.forEach(Lease::close);
     }
 

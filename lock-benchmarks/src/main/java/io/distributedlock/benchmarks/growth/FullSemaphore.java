@@ -63,7 +63,8 @@ final class FullSemaphore implements Measurement {
                 Line.load(Part.WAITERS, size),
                 Line.decimal(requests) + " per call",
                 Line.size(bytes) + " per call",
-                ended + (lostPermits == 0 ? "" : lostPermits + " permits lost; ")
+                ended
+                        + (lostPermits == 0 ? "" : lostPermits + " permits lost; ")
                         + "%d of %d unrelated locks lost".formatted(lost, UNRELATED),
                 lostPermits == 0 ? granted : 0,
                 !allTimedOut || lost + lostPermits > 0);

@@ -63,7 +63,8 @@ final class NamesUsedOnce implements Measurement {
         do {
             calls.acquire();
             var unused = engines.get(used % INSTANCES)
-                    .acquireAsync(LockRequest.of("order:" + (FIRST_NUMBER + used)).waitTime(WAIT))
+                    .acquireAsync(
+                            LockRequest.of("order:" + (FIRST_NUMBER + used)).waitTime(WAIT))
                     .thenCompose(Lease::releaseAsync)
                     .whenComplete((outcome, failure) -> {
                         if (failure != null) {

@@ -34,7 +34,8 @@ final class QueueRenewals {
         Map<QueueStripe, SortedSet<String>> names = new LinkedHashMap<>();
         for (LockGrant grant : grants) {
             String name = grant.claim().name();
-            names.computeIfAbsent(backend.stripe(name), stripe -> new TreeSet<>()).add(name);
+            names.computeIfAbsent(backend.stripe(name), stripe -> new TreeSet<>())
+                    .add(name);
         }
         names.forEach((stripe, sorted) -> {
             List<String> all = List.copyOf(sorted);

@@ -1,11 +1,11 @@
 package io.distributedlock.testkit.contract;
 
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import io.distributedlock.LockNotAcquiredException;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.distributedlock.Lease;
 import io.distributedlock.LockBackendException;
+import io.distributedlock.LockNotAcquiredException;
 import io.distributedlock.LockRequest;
 import io.distributedlock.ReleaseOutcome;
 import io.distributedlock.engine.LockEngine;
@@ -81,8 +81,8 @@ abstract class SemaphoreClauses extends ManagerClauses {
         LockRequest patient = permit().waitTime(both.fixture.patience().multipliedBy(6));
         List<CompletableFuture<Long>> crowd = new ArrayList<>();
         for (int i = 0; i < 40; i++) {
-            crowd.add(one.acquireAsync(patient).thenCompose(lease -> lease.releaseAsync()
-                    .thenApply(outcome -> lease.fencingToken())));
+            crowd.add(one.acquireAsync(patient)
+                    .thenCompose(lease -> lease.releaseAsync().thenApply(outcome -> lease.fencingToken())));
         }
         both.awaitWaiter();
 

@@ -316,7 +316,9 @@ class ScriptBatchTests extends AbstractRedisTests {
 
         send(batch);
 
-        assertThat(redis.commands().keys(prefix + "*")).contains(keys[0], keys[2]).isSubsetOf(keys);
+        assertThat(redis.commands().keys(prefix + "*"))
+                .contains(keys[0], keys[2])
+                .isSubsetOf(keys);
         assertThat(redis.commands().hkeys(keys[4])).contains("one", "two");
     }
 
