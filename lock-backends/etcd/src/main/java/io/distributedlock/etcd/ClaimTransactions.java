@@ -2,7 +2,11 @@ package io.distributedlock.etcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.distributedlock.LockMode;
+import io.distributedlock.spi.LockClaim;
+import io.distributedlock.spi.Place;
 import io.etcd.jetcd.ByteSequence;
+import io.etcd.jetcd.kv.GetResponse;
 import io.etcd.jetcd.kv.TxnResponse;
 import io.etcd.jetcd.op.Cmp;
 import io.etcd.jetcd.op.CmpTarget;
@@ -22,11 +26,14 @@ import java.util.stream.Collectors;
 /** Writes, reads and deletes the keys of claims, each in one transaction. */
 final class ClaimTransactions {
 
-    private static final GetOption QUEUE = GetOption.builder()
-            .isPrefix(true)
-            .withSortField(SortTarget.CREATE)
-            .withSortOrder(SortOrder.ASCEND)
-            .build();
+    /** How many claims an exclusive claim reads: itself, and those right before it. */
+    static final int WINDOW = 8;
+
+    private static final GetOption QUEUE = byCreation(SortOrder.ASCEND).build();
+    private static final GetOption FIRST =
+            byCreation(SortOrder.ASCEND).withLimit(1).build();
+    private static final GetOption LAST =
+            byCreation(SortOrder.DESCEND).withLimit(WINDOW).build();
 
     private final EtcdConnection connection;
     private final OwnKeys own;
@@ -39,25 +46,72 @@ final class ClaimTransactions {
         this.own = own;
     }
 
+    private static GetOption.Builder byCreation(SortOrder order) {
+        return GetOption.builder()
+                .isPrefix(true)
+                .withSortField(SortTarget.CREATE)
+                .withSortOrder(order);
+    }
+
+    private static boolean isExclusive(LockClaim claim) {
+        return claim.mode() == LockMode.EXCLUSIVE;
+    }
+
+    /** The first key alone tells whether an exclusive claim has the lock, or would get it. */
+    private static GetOption deciding(LockClaim claim) {
+        return isExclusive(claim) ? FIRST : QUEUE;
+    }
+
     /** @param lock how the keys of its claims begin */
     CompletableFuture<QueueSnapshot> read(String lock) {
+        return read(lock, QUEUE);
+    }
+
+    /** Returns whether a new claim would have the lock at once. */
+    CompletableFuture<Boolean> hasRoomFor(String lock, LockClaim claim) {
+        return read(lock, deciding(claim))
+                .thenApply(queue -> queue.hasRoomFor(new Place(claim.mode(), claim.permits())));
+    }
+
+    /** Reads an exclusive claim whose revision is known, and the claims right before it. */
+    CompletableFuture<QueueSnapshot> readUpTo(OwnKey claim) {
+        GetOption window = byCreation(SortOrder.DESCEND)
+                .withMaxCreateRevision(claim.created)
+                .withLimit(WINDOW)
+                .build();
         return connection
-                .send(client -> client.getKVClient().get(bytes(lock), QUEUE))
+                .send(client -> client.getKVClient().get(bytes(claim.lock), window))
+                .thenApply(reply ->
+                        QueueSnapshot.ofNewestFirst(reply, reply.getHeader().getRevision(), true));
+    }
+
+    private CompletableFuture<QueueSnapshot> read(String lock, GetOption option) {
+        return connection
+                .send(client -> client.getKVClient().get(bytes(lock), option))
                 .thenApply(reply -> QueueSnapshot.of(reply, reply.getHeader().getRevision()));
     }
 
-    /** Enters the claim, unless it is there already, and reads the queue. */
+    /** Enters the claim, unless it is there already, and reads the queue: for a new exclusive claim, only its end. */
     CompletableFuture<QueueSnapshot> enter(OwnKey claim) {
         claim.created = 0;
         Op queue = Op.get(bytes(claim.lock), QUEUE);
+        boolean exclusive = isExclusive(claim.claim);
         return connection
                 .send(client -> client.getKVClient()
                         .txn()
                         .If(new Cmp(bytes(claim.key), Cmp.Op.EQUAL, CmpTarget.createRevision(0)))
-                        .Then(put(claim, ClaimKey.value(claim.claim)), queue)
+                        .Then(
+                                put(claim, ClaimKey.value(claim.claim)),
+                                exclusive ? Op.get(bytes(claim.lock), LAST) : queue)
                         .Else(queue)
                         .commit())
-                .thenApply(ClaimTransactions::queueOf);
+                .thenApply(reply -> exclusive && reply.isSucceeded() ? endOfQueue(reply) : queueOf(reply));
+    }
+
+    private static QueueSnapshot endOfQueue(TxnResponse reply) {
+        GetResponse last = reply.getGetResponses().get(0);
+        return QueueSnapshot.ofNewestFirst(
+                last, reply.getHeader().getRevision(), last.getKvs().size() >= WINDOW);
     }
 
     /** @return whether the claim was there, and had the lock */
@@ -112,7 +166,7 @@ final class ClaimTransactions {
                 .send(client -> client.getKVClient()
                         .txn()
                         .If(isThere(claim))
-                        .Then(Op.get(bytes(claim.lock), QUEUE), change)
+                        .Then(Op.get(bytes(claim.lock), deciding(claim.claim)), change)
                         .commit())
                 .thenApply(reply -> reply.isSucceeded() && queueOf(reply).isHeldBy(claim.key));
     }

@@ -21,6 +21,12 @@ final class OwnKey {
     /** The claim is known to have the lock, for as long as its key is there. */
     volatile boolean held;
 
+    /** The claim entered a long queue. It watches only its predecessor, and reads only the claims right before it. */
+    volatile boolean followsPredecessor;
+
+    /** The queue before the claim was long when it last read it. */
+    volatile boolean isFarBack;
+
     /** The claim has ended, and the key shall go. */
     volatile boolean leaving;
 

@@ -2,6 +2,7 @@ package io.distributedlock.etcd;
 
 import io.distributedlock.spi.Place;
 import io.etcd.jetcd.kv.GetResponse;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -11,11 +12,21 @@ import java.util.stream.Stream;
  *
  * @param claims in the order of their creation
  * @param revision in which they were read
+ * @param isPartial whether it is only one exclusive claim and those right before it: at least one, if there are any
  */
-record QueueSnapshot(List<ClaimKey> claims, long revision) {
+record QueueSnapshot(List<ClaimKey> claims, long revision, boolean isPartial) {
 
     static QueueSnapshot of(GetResponse reply, long revision) {
-        return new QueueSnapshot(reply.getKvs().stream().map(ClaimKey::of).toList(), revision);
+        return new QueueSnapshot(reply.getKvs().stream().map(ClaimKey::of).toList(), revision, false);
+    }
+
+    /** @param reply has the newest claim first */
+    static QueueSnapshot ofNewestFirst(GetResponse reply, long revision, boolean isPartial) {
+        List<ClaimKey> claims = reply.getKvs().stream()
+                .map(ClaimKey::of)
+                .sorted(Comparator.comparingLong(ClaimKey::created))
+                .toList();
+        return new QueueSnapshot(claims, revision, isPartial);
     }
 
     List<ClaimKey> holders() {
@@ -28,6 +39,13 @@ record QueueSnapshot(List<ClaimKey> claims, long revision) {
 
     Optional<ClaimKey> find(String key) {
         return claims.stream().filter(claim -> claim.key().equals(key)).findFirst();
+    }
+
+    /** Whether it tells if this key has the lock. A part of a queue tells that only of its last claim. */
+    boolean shows(String key) {
+        return isPartial
+                ? !claims.isEmpty() && claims.get(claims.size() - 1).key().equals(key)
+                : find(key).isPresent();
     }
 
     boolean isHeldBy(String key) {

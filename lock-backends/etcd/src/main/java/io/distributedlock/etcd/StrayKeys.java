@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.etcd.jetcd.options.LeaseOption;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Deletes keys that hang on the etcd lease of this instance, but that no claim wants any more. A request whose reply was lost may
@@ -34,7 +35,7 @@ final class StrayKeys {
         if (!connection.hasFailedWithin(LATE)) {
             return;
         }
-        own.leaving().forEach(claims::delete);
+        deleteLeaving();
         LeaseOption withKeys = LeaseOption.builder().withAttachedKeys().build();
         connection
                 .send(client -> client.getLeaseClient().timeToLive(lease, withKeys))
@@ -47,5 +48,14 @@ final class StrayKeys {
                         .limit(AT_ONCE)
                         .toList()))
                 .thenAccept(strays -> strays.values().forEach(claims::delete));
+    }
+
+    /** In batches, and only while they succeed: the client keeps requests in memory while etcd is frozen. */
+    private void deleteLeaving() {
+        CompletableFuture<?>[] batch =
+                own.leaving().stream().limit(AT_ONCE).map(claims::delete).toArray(CompletableFuture[]::new);
+        if (batch.length == AT_ONCE) {
+            CompletableFuture.allOf(batch).thenRun(this::deleteLeaving);
+        }
     }
 }

@@ -16,6 +16,7 @@ import io.grpc.ClientInterceptor;
 import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -122,6 +124,36 @@ class EtcdRequestTests {
         assertThat(requests.getOrDefault("Range", 0)).isLessThanOrEqualTo((int) polls);
         requests.remove("Range");
         assertThat(requests).isEqualTo(Map.of("Txn", 1, "Watch", 1));
+    }
+
+    @Test
+    @DisplayName("in a long queue concern only the claims right before, and keep the order")
+    void longQueue() throws Exception {
+        List<LockClaim> before =
+                Stream.generate(() -> claim("long")).limit(20).toList();
+        List<CompletableFuture<Optional<LockGrant>>> grants = new ArrayList<>();
+        for (LockClaim claim : before) {
+            grants.add(two.acquire(claim));
+            await().pollInterval(Duration.ofMillis(5))
+                    .until(() -> get(two.inspect("long")).waiters().size() == grants.size() - 1
+                            && grants.get(0).isDone());
+        }
+        messages.clear();
+        CompletableFuture<Optional<LockGrant>> last = one.acquire(claim("long"));
+        await().until(() -> messages.stream().anyMatch(message -> message.contains("create_request")));
+
+        assertThat(messages)
+                .filteredOn(message -> message.contains("create_request"))
+                .noneMatch(message -> message.contains("range_end"));
+        assertThat(messages).anyMatch(message -> message.contains("limit: 8"));
+        assertThat(get(two.release(before.get(19), Duration.ZERO))).isFalse();
+        for (int i = 0; i < 19; i++) {
+            assertThat(get(grants.get(i))).isPresent();
+            assertThat(grants.subList(i + 1, 19)).noneMatch(CompletableFuture::isDone);
+            assertThat(last).isNotDone();
+            assertThat(get(two.release(before.get(i), Duration.ZERO))).isTrue();
+        }
+        assertThat(get(last)).isPresent();
     }
 
     @Test

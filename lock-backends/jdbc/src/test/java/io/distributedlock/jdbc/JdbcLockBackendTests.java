@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -45,6 +46,20 @@ class JdbcLockBackendTests {
                     .hasMessageContaining("no_such_table")
                     .hasMessageContaining("io/distributedlock/jdbc/schema-h2.sql")
                     .hasMessageContaining("lock.jdbc.initialize-schema=always");
+        }
+    }
+
+    @Test
+    void needsNoReleaseForAClaimThatGotNoConnection() throws Exception {
+        TestDatabase missing = new TestDatabase("jdbc:h2:mem:missing;IFEXISTS=TRUE");
+        try (JdbcLockBackend unconnected = new JdbcLockBackend(missing, "test", TestDatabase.TABLE)) {
+            // The backend remembers a failed claim for some seconds only, so the release follows on its thread.
+            CompletableFuture<Boolean> released = unconnected
+                    .acquire(claim("a"))
+                    .handle((grant, failure) -> assertThat(failure).hasCauseInstanceOf(SQLException.class))
+                    .thenCompose(failed -> unconnected.release(claim("a"), Duration.ZERO));
+
+            assertThat(released.get(30, TimeUnit.SECONDS)).isFalse();
         }
     }
 

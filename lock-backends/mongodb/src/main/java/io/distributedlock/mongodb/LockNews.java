@@ -14,8 +14,11 @@ import org.jspecify.annotations.Nullable;
 /** Reads, while claims of this instance wait, what is written to the locks that they wait for. */
 final class LockNews {
 
-    /** Claims that wait ask once a second: after so long, there is none. */
-    private static final long UNUSED_NANOS = Duration.ofSeconds(10).toNanos();
+    /** Claims at the front of a queue poll once a second. Each open stream costs the server work for every write. */
+    private static final long UNUSED_NANOS = Duration.ofSeconds(2).toNanos();
+
+    /** The fourth field of a claim's line is its token, and begins with a minus sign while it waits. The eighth is its instance. */
+    private static final String HOLDS_OR_IS_NEXT = "(?m)^(?:\\S+ ){3}[^- ](?:(?:\\S* ){4}|.*\\n(?:\\S+ ){7})";
 
     /** After a failure. A single server has no news. */
     private static final long PAUSE_NANOS = Duration.ofSeconds(5).toNanos();
@@ -30,7 +33,7 @@ final class LockNews {
 
     /**
      * @param instance what the text of a lock contains if the instance is part of it
-     * @param listener gets this text
+     * @param listener gets this text if a claim of the instance has the lock or is next
      */
     LockNews(MongoCollection<Document> locks, String instance, Consumer<String> listener) {
         this.locks = locks;
@@ -39,7 +42,7 @@ final class LockNews {
         List<String> queue = List.of("$updateDescription.updatedFields.queue", "$fullDocument.queue");
         ofThisInstance = List.of(
                 new Document("$project", new Document("queue", new Document("$ifNull", queue))),
-                new Document("$match", new Document("queue", new Document("$regex", instance))));
+                new Document("$match", new Document("queue", new Document("$regex", HOLDS_OR_IS_NEXT + instance))));
     }
 
     /** Whether they arrive now. Whoever asks needs them for some more seconds. */

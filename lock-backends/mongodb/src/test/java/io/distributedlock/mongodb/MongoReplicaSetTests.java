@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.mongodb.MongoException;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import com.mongodb.client.MongoCollection;
 import io.distributedlock.Lease;
 import io.distributedlock.LockException;
 import io.distributedlock.LockInfo;
@@ -17,7 +18,9 @@ import io.distributedlock.testkit.HistoryChecker.Hold;
 import io.distributedlock.testserver.MongoDbServerExtension;
 import java.time.Duration;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -90,6 +93,32 @@ class MongoReplicaSetTests {
             assertThat(next.fencingToken()).isGreaterThan(held.fencingToken());
         }
         mongoDb.start(primary);
+    }
+
+    @Test
+    @DisplayName("notify only the instances that hold them or are next")
+    void notificationsAreFiltered() {
+        MongoCollection<Document> locks = client.getDatabase("test").getCollection("notifications");
+        String holder = "\nh x 1 ? +2000 15000 0 %s a&b&c";
+        String waiter = "\nw x 1 - +10000 15000 0 %s a&b&c";
+        String farBack = "1" + (holder + waiter + waiter).formatted("other", "other", "mine");
+        String next = "2" + (holder + holder + waiter).formatted("other", "other", "mine");
+        String holding = "3" + (holder + waiter).formatted("mine", "other");
+        Queue<String> received = new ConcurrentLinkedQueue<>();
+        locks.insertOne(new Document());
+        LockNews news = new LockNews(locks, "mine", received::add);
+        try {
+            await().atMost(LONG).until(() -> {
+                if (news.arrive()) {
+                    Stream.of(farBack, next, holding).forEach(text -> locks.insertOne(new Document("queue", text)));
+                }
+                return received.containsAll(List.of(next, holding));
+            });
+        } finally {
+            news.close();
+        }
+
+        assertThat(received).doesNotContain(farBack);
     }
 
     private void assertStoreNames(Lease holder) {

@@ -102,7 +102,9 @@ class LockQueueModelTests {
             LockClaim claim = random.nextInt(3) == 0
                     ? StoredText.exclusive("h" + step)
                     : StoredText.shared("h" + step, random.nextInt(4));
-            Present added = new Present(claim, model.now.plusSeconds(10));
+            long waiters =
+                    model.queue.stream().filter(present -> !present.holds).count();
+            Present added = new Present(claim, model.now.plusSeconds(10).plusMillis(200 * Math.max(0, waiters - 8)));
             model.queue.add(added);
             model.settle();
             if (added.holds) {
