@@ -129,8 +129,7 @@ class EtcdRequestTests {
     @Test
     @DisplayName("in a long queue concern only the claims right before, and keep the order")
     void longQueue() throws Exception {
-        List<LockClaim> before =
-                Stream.generate(() -> claim("long")).limit(20).toList();
+        List<LockClaim> before = Stream.generate(() -> claim("long")).limit(20).toList();
         List<CompletableFuture<Optional<LockGrant>>> grants = new ArrayList<>();
         for (LockClaim claim : before) {
             grants.add(two.acquire(claim));

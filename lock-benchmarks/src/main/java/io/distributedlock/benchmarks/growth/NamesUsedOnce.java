@@ -51,7 +51,7 @@ final class NamesUsedOnce implements Measurement {
         return new Line(
                 Line.load(Part.NAMES, used) + (used < size ? " (time limit)" : ""),
                 Line.decimal(requests) + " per call",
-                Line.size(Math.max(0, left.bytes() - empty.bytes())) + " left",
+                Line.size((double) Math.max(0, left.bytes() - empty.bytes())) + " left",
                 failures.text() + Line.count(entries) + " " + left.unit() + " left",
                 0,
                 failures.total() > 0);
