@@ -19,7 +19,7 @@ final class HotName implements Measurement {
     private static final Duration HOLD = Duration.ofMillis(5);
     private static final Duration WAIT = Duration.ofMinutes(2);
     private static final Duration ARRIVAL = Duration.ofSeconds(2);
-    private static final Duration WARM_UP = Duration.ofSeconds(1);
+    private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(30);
 
     /** Longer than the interval at which a waiter in a database refreshes its claim. */
     private static final Duration WINDOW = Duration.ofSeconds(6);
@@ -43,12 +43,21 @@ final class HotName implements Measurement {
                 contest.enter(engines.get(i), i + 1);
                 LockSupport.parkNanos(ARRIVAL.toNanos() / size);
             }
-            Thread.sleep(WARM_UP.toMillis());
+            warmUp(contest, size);
             Reading before = read(contest);
             Thread.sleep(WINDOW.toMillis());
             return line(size, contest, before, read(contest));
         } finally {
             contest.running = false;
+        }
+    }
+
+    /** Waits until the queue has turned over once more: waiters have to learn its pace. */
+    private static void warmUp(Contest contest, int size) throws InterruptedException {
+        long grants = contest.grants.sum() + size;
+        long until = System.nanoTime() + LONGEST_WARM_UP.toNanos();
+        while (contest.grants.sum() < grants && System.nanoTime() - until < 0) {
+            Thread.sleep(100);
         }
     }
 
