@@ -1,7 +1,7 @@
 package io.distributedlock.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+
 
 import io.distributedlock.Lease;
 import io.distributedlock.LockManager;
@@ -30,18 +30,17 @@ class RedisQuorumLockAutoConfigurationTests {
 
     @Test
     @Tag("timing")
-    void locksLiveInTheNamedServers() {
+    void firstCallInANewNamespaceGetsItsLock() {
         application
                 .withPropertyValues(
                         "lock.redis.quorum.urls=" + String.join(",", NODES.uris()),
-                        "lock.redis.quorum.max-lease-time=8s")
+                        "lock.redis.quorum.max-lease-time=8s",
+                        "lock.wait-time=0")
                 .run(context -> {
                     assertThat(context).hasNotFailed();
                     LockBackend backend = context.getBean(LockBackend.class);
                     assertThat(backend.description()).contains(NODES.uris());
-                    await().atMost(Duration.ofSeconds(60)) // servers that were just started take no part
-                            .ignoreExceptions()
-                            .until(() -> backend.check().join().findings().isEmpty());
+                    assertThat(backend.warmUp()).as("the startup has waited").isDone();
                     try (Lease lease = context.getBean(LockManager.class).acquire(LockRequest.of("wired"))) {
                         assertThat(lease.isHeld()).isTrue();
                         assertThat(lease.remaining()).isLessThanOrEqualTo(Duration.ofSeconds(8));
