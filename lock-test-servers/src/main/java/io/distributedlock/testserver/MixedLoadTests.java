@@ -1,5 +1,7 @@
 package io.distributedlock.testserver;
 
+import org.junit.jupiter.api.Timeout;
+import java.util.concurrent.TimeUnit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.distributedlock.testkit.MixedLoad;
@@ -36,6 +38,7 @@ public interface MixedLoadTests {
 
     /** Four processes want one lock at the same time: exclusive, shared, and shared by three. */
     @Test
+    @Timeout(value = 5, unit = TimeUnit.MINUTES) // five busy JVMs, on a machine that runs other tests too
     @SuppressWarnings("SystemOut") // what a build server keeps of a rollout
     default void everyCallerIsServedAndMeetsOnlyThoseItMay(@TempDir Path directory) throws IOException {
         try (ChildJvm one = ChildJvm.start(process(), store());

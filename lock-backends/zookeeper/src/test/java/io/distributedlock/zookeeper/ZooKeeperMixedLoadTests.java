@@ -23,6 +23,6 @@ class ZooKeeperMixedLoadTests implements MixedLoadTests {
 
     @Override
     public int turns() {
-        return 3_000;
+        return 1_500; // each turn writes to the disk twice
     }
 }
