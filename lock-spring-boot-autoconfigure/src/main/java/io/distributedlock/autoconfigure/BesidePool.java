@@ -31,6 +31,20 @@ final class BesidePool extends AbstractDataSource {
     private static final String[] CATALOG = {"getCatalog", "getDefaultCatalog"};
     private static final String[] SCHEMA = {"getSchema", "getDefaultSchema"};
     private static final String[] FIRST_SQL = {"getConnectionInitSql", "getInitSQL", "getConnectionInitSqls"};
+    private static final String[] DRIVER_PROPERTIES = {
+        "getDataSourceProperties", "getDbProperties", "getConnectionProperties"
+    };
+
+    /** Makes HikariCP call {@code getUsername} and {@code getPassword}, as it did before version 6. */
+    private static final String HIKARI_LEGACY_LOGIN = "com.zaxxer.hikari.legacy.supportUserPassDataSourceOverride";
+
+    /** Has no pool, and its URL lacks the settings that were made by its setters. */
+    private static final String MYSQL = "com.mysql.cj.jdbc.MysqlDataSource";
+
+    /** Their URL has all settings. */
+    private static final String[] URL_ONLY = {
+        "org.postgresql.ds.common.BaseDataSource", "org.mariadb.jdbc.MariaDbDataSource", "org.h2.jdbcx.JdbcDataSource"
+    };
 
     private final DataSource pool;
 
@@ -57,27 +71,36 @@ final class BesidePool extends AbstractDataSource {
 
     /** Whether the pool says where its database is. */
     boolean hasAddress() {
-        return database().isPresent();
+        return database(new Login("", "")).isPresent();
     }
 
-    /** Connections with the pool's address and user alone; empty if it has no other settings. */
-    Optional<DataSource> withoutSettings() {
-        boolean hasSettings = !driverProperties().isEmpty()
-                || Stream.of(CATALOG, SCHEMA, FIRST_SQL)
-                        .anyMatch(getters -> call(pool, getters).isPresent());
-        return hasSettings ? ofUrl(new Properties()) : Optional.empty();
+    /** Whether all of the pool's settings for the driver can be read, such as those for TLS. */
+    boolean knowsDriverSettings() {
+        Optional<Object> inner = call(pool, "getDataSource");
+        if (inner.isPresent()) {
+            return inner.get() instanceof DataSource;
+        }
+        boolean hasProperties = Stream.of(DRIVER_PROPERTIES)
+                .anyMatch(name -> ReflectionUtils.findMethod(pool.getClass(), name) != null);
+        return hasProperties ? call(pool, "getConnectionFactoryClassName").isEmpty() : isA(MYSQL) || isA(URL_ONLY);
     }
 
     @Override
     public Connection getConnection() throws SQLException {
-        DataSource database = database().orElseThrow();
-        Optional<String> user = text(login(), "getUsername");
-        return prepared(user.isEmpty() ? database.getConnection() : database.getConnection(user.get(), password()));
+        return connect(login());
     }
 
     @Override
     public Connection getConnection(String user, String password) throws SQLException {
-        return prepared(database().orElseThrow().getConnection(user, password));
+        return connect(new Login(user, password));
+    }
+
+    private Connection connect(Login login) throws SQLException {
+        DataSource database = database(login).orElseThrow();
+        return prepared(
+                login.user() == null
+                        ? database.getConnection()
+                        : database.getConnection(login.user(), login.password()));
     }
 
     private Connection prepared(Connection opened) throws SQLException {
@@ -103,12 +126,15 @@ final class BesidePool extends AbstractDataSource {
         }
     }
 
-    private Optional<DataSource> database() {
+    private Optional<DataSource> database(Login login) {
+        if (isA(MYSQL)) {
+            return Optional.of(pool);
+        }
         return call(pool, "getDataSource")
                 .filter(DataSource.class::isInstance)
                 .map(DataSource.class::cast)
                 .or(() -> text(pool, "getDataSourceClassName").map(this::ofClass))
-                .or(() -> ofUrl(driverProperties()));
+                .or(() -> ofUrl(login));
     }
 
     private DataSource ofClass(String name) {
@@ -118,35 +144,39 @@ final class BesidePool extends AbstractDataSource {
         return (DataSource) database.getWrappedInstance();
     }
 
-    private Optional<DataSource> ofUrl(Properties driverProperties) {
+    private Optional<DataSource> ofUrl(Login login) {
         try {
             SimpleDriverDataSource direct = DataSourceBuilder.derivedFrom(pool)
                     .type(SimpleDriverDataSource.class)
-                    .password(password())
+                    .username(login.user())
+                    .password(login.password())
                     .build();
-            direct.setConnectionProperties(driverProperties);
+            direct.setConnectionProperties(driverProperties());
             return direct.getUrl() == null ? Optional.empty() : Optional.of(direct);
         } catch (UnsupportedDataSourcePropertyException e) {
             return Optional.empty();
         }
     }
 
-    /** What has the user and the password: HikariCP may ask for new ones each time, and Tomcat's pool itself hides its own. */
-    private Object login() {
-        return call(pool, "getCredentialsProvider")
+    /** Called once per connection, because a secret store may issue a new pair each time. Tomcat's pool hides its password. */
+    private Login login() {
+        Object source = call(pool, "getCredentialsProvider")
                 .flatMap(provider -> call(provider, "getCredentials"))
+                .or(() -> Boolean.getBoolean(HIKARI_LEGACY_LOGIN) ? Optional.empty() : call(pool, "getCredentials"))
                 .or(() -> call(pool, "getPoolProperties"))
                 .orElse(pool);
-    }
-
-    private @Nullable String password() {
-        return text(login(), "getPassword").orElse(null);
+        return new Login(
+                text(source, "getUsername").orElse(null),
+                text(source, "getPassword").orElse(null));
     }
 
     private Properties driverProperties() {
-        return call(pool, "getDataSourceProperties", "getDbProperties", "getConnectionProperties")
-                .map(Properties.class::cast)
-                .orElseGet(Properties::new);
+        return call(pool, DRIVER_PROPERTIES).map(Properties.class::cast).orElseGet(Properties::new);
+    }
+
+    private boolean isA(String... classNames) {
+        return Stream.<Class<?>>iterate(pool.getClass(), Objects::nonNull, Class::getSuperclass)
+                .anyMatch(type -> List.of(classNames).contains(type.getName()));
     }
 
     private static Optional<String> text(Object target, String... methods) {
@@ -164,4 +194,6 @@ final class BesidePool extends AbstractDataSource {
                     return ReflectionUtils.invokeMethod(method, target);
                 });
     }
+
+    private record Login(@Nullable String user, @Nullable String password) {}
 }

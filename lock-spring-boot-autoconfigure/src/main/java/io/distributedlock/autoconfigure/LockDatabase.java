@@ -2,6 +2,8 @@ package io.distributedlock.autoconfigure;
 
 import java.util.Optional;
 import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.jdbc.DataSourceBuilder;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
@@ -16,6 +18,8 @@ import org.springframework.jdbc.datasource.SimpleDriverDataSource;
  */
 record LockDatabase(String setting, DataSource connections) {
 
+    private static final Logger log = LoggerFactory.getLogger(LockDatabase.class);
+
     private static final String OWN =
             "define a DataSource for the locks, with @LockClient and @Bean(defaultCandidate = false)";
 
@@ -25,12 +29,18 @@ record LockDatabase(String setting, DataSource connections) {
         if (marked.isPresent()) {
             DataSource own = (DataSource) clients.get(marked.get());
             BesidePool beside = new BesidePool(own);
+            if (beside.isPool() && !beside.knowsDriverSettings()) {
+                warnOfUnknownSettings(marked.get(), own);
+            }
             return new LockDatabase("the DataSource '" + marked.get() + "'", beside.isPool() ? beside : own);
         }
         String name =
                 clients.find(DataSource.class).orElseThrow(() -> none(clients.has("io.r2dbc.spi.ConnectionFactory")));
         DataSource pool = (DataSource) clients.get(name);
         BesidePool beside = new BesidePool(pool);
+        if (!beside.hasAddress() || !beside.knowsDriverSettings()) {
+            warnOfUnknownSettings(name, pool);
+        }
         return new LockDatabase(
                 name.equals("dataSource")
                         ? "spring.datasource (url, username, password)"
@@ -42,6 +52,16 @@ record LockDatabase(String setting, DataSource connections) {
                                 "The locks need connections of their own, but the bean '%s' (%s) does not say where its database is"
                                         .formatted(name, pool.getClass().getSimpleName()),
                                 "Please " + OWN)));
+    }
+
+    private static void warnOfUnknownSettings(String name, DataSource pool) {
+        log.warn(
+                "The driver settings of the DataSource '{}' ({}) cannot be copied to the connections of the locks,"
+                        + " which have only the TLS settings that are in the URL. To give them others, {}, that is"
+                        + " a HikariDataSource or has no pool",
+                name,
+                pool.getClass().getSimpleName(),
+                OWN);
     }
 
     /** Spring Boot creates no {@code DataSource} beside a {@code ConnectionFactory}, even if it has an address. */

@@ -2,7 +2,6 @@ package io.distributedlock.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.LockManager;
 import io.distributedlock.LockRequest;
@@ -11,17 +10,12 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.ResourceLock;
-import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -135,17 +129,5 @@ class BesidePoolTests {
                     assertThatThrownBy(() -> locks.tryAcquire(LockRequest.of("order")))
                             .hasMessageContaining("There is no table 'distributed_lock' for locks in schema 'SHOP'");
                 });
-    }
-
-    @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    @ResourceLock(Resources.GLOBAL)
-    void tableThatInstancesWithoutTheSchemaUseIsReported(CapturedOutput output) {
-        application.run(context -> assertThat(context).hasNotFailed());
-
-        application
-                .withPropertyValues("spring.datasource.hikari.schema=SHOP")
-                .run(context -> await().untilAsserted(() -> assertThat(output)
-                        .contains("locks are in SHOP.distributed_lock", "lock.jdbc.table=PUBLIC.distributed_lock")));
     }
 }

@@ -1,0 +1,213 @@
+package io.distributedlock.autoconfigure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.mysql.cj.jdbc.MysqlDataSource;
+import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.util.Credentials;
+import io.distributedlock.LockManager;
+import io.distributedlock.LockRequest;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Properties;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.jdbc.datasource.AbstractDataSource;
+
+/** What the driver receives when the locks connect: the same login and TLS settings as from the pool. */
+@ExtendWith(OutputCaptureExtension.class)
+@Isolated("Captures the output, and sets a system property")
+class DatabaseLoginTests {
+
+    private static final String LEGACY_OVERRIDE = "com.zaxxer.hikari.legacy.supportUserPassDataSourceOverride";
+    private static final String WARNING = "cannot be copied";
+    private static final List<Properties> logins = new CopyOnWriteArrayList<>();
+
+    private final String url = "jdbc:h2:mem:" + UUID.randomUUID();
+    private final AtomicInteger issued = new AtomicInteger();
+
+    private final ApplicationContextRunner application = new ApplicationContextRunner()
+            .withConfiguration(AutoConfigurations.of(
+                    DataSourceAutoConfiguration.class, JdbcLockAutoConfiguration.class, LockAutoConfiguration.class))
+            .withPropertyValues(
+                    "lock.backend=jdbc",
+                    "spring.datasource.url=" + url,
+                    "spring.datasource.driver-class-name=" + RecordingDriver.class.getName());
+
+    /** H2, with any login and properties. */
+    public static class RecordingDriver extends org.h2.Driver {
+        @Override
+        public Connection connect(String url, Properties properties) throws SQLException {
+            logins.add(properties);
+            return super.connect(url, new Properties());
+        }
+    }
+
+    @BeforeEach
+    void forgetLogins() {
+        logins.clear();
+    }
+
+    private static void lock(ApplicationContextRunner configured) {
+        configured.run(context -> context.getBean(LockManager.class)
+                .acquire(LockRequest.of("order"))
+                .close());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "com.zaxxer.hikari.HikariDataSource hikari.data-source-properties.sslmode=verify-full",
+                "org.apache.tomcat.jdbc.pool.DataSource tomcat.connection-properties=sslmode=verify-full",
+                "org.apache.commons.dbcp2.BasicDataSource dbcp2.connection-properties=sslmode=verify-full"
+            })
+    void everyConnectionHasTheTlsSettingsAndLoginOfThePool(String settings, CapturedOutput output) {
+        String[] pool = settings.split(" ", 2);
+        lock(application.withPropertyValues(
+                "spring.datasource.type=" + pool[0],
+                "spring.datasource." + pool[1],
+                "spring.datasource.username=shop",
+                "spring.datasource.password=secret"));
+
+        assertThat(logins)
+                .isNotEmpty()
+                .allSatisfy(login -> assertThat(login)
+                        .containsEntry("sslmode", "verify-full")
+                        .containsEntry("user", "shop")
+                        .containsEntry("password", "secret"));
+        assertThat(output).doesNotContain(WARNING);
+    }
+
+    /** Its URL lacks what was set by its setters. */
+    @Test
+    void dataSourceOfMySqlKeepsItsTlsSettings(CapturedOutput output) throws SQLException {
+        MysqlDataSource mysql = new MysqlDataSource() {
+            @Override
+            protected Connection getConnection(Properties properties) throws SQLException {
+                return new RecordingDriver().connect(getUrl(), properties);
+            }
+        };
+        mysql.setUrl(url);
+        mysql.setSslMode("VERIFY_IDENTITY");
+        lock(application.withBean(DataSource.class, () -> mysql));
+
+        assertThat(logins)
+                .isNotEmpty()
+                .allSatisfy(login -> assertThat(login).containsEntry("sslMode", "VERIFY_IDENTITY"));
+        assertThat(output).doesNotContain(WARNING);
+    }
+
+    private class Opaque extends AbstractDataSource {
+        @Override
+        public Connection getConnection() throws SQLException {
+            return new RecordingDriver().connect(url, new Properties());
+        }
+
+        @Override
+        public Connection getConnection(String user, String password) throws SQLException {
+            return getConnection();
+        }
+    }
+
+    @Test
+    void dataSourceWithUnreadableSettingsIsReported(CapturedOutput output) {
+        lock(application.withBean("routing", DataSource.class, Opaque::new).withBean(
+                JdbcConnectionDetails.class, () -> new JdbcConnectionDetails() {
+                    @Override
+                    public String getUsername() {
+                        return "sa";
+                    }
+
+                    @Override
+                    public String getPassword() {
+                        return "";
+                    }
+
+                    @Override
+                    public String getJdbcUrl() {
+                        return url;
+                    }
+                }));
+
+        assertThat(output).contains("'routing' (Opaque) " + WARNING, "TLS", "@LockClient");
+    }
+
+    /** As a secret store does. */
+    private Credentials issue() {
+        int number = issued.incrementAndGet();
+        return Credentials.of("user" + number, "password" + number);
+    }
+
+    private List<String> connectTwice(HikariDataSource pool) throws SQLException {
+        pool.setJdbcUrl(url);
+        pool.setDriverClassName(RecordingDriver.class.getName());
+        BesidePool beside = new BesidePool(pool);
+        assertThat(beside.hasAddress()).isTrue();
+        beside.getConnection().close();
+        beside.getConnection().close();
+        return logins.stream()
+                .map(login -> login.get("user") + ":" + login.get("password"))
+                .toList();
+    }
+
+    @Test
+    void credentialsProviderIsAskedOncePerConnection() throws SQLException {
+        HikariDataSource pool = new HikariDataSource();
+        pool.setCredentialsProvider(this::issue);
+
+        assertThat(connectTwice(pool)).containsExactly("user1:password1", "user2:password2");
+    }
+
+    @Test
+    void overriddenCredentialsAreAskedOncePerConnection() throws SQLException {
+        HikariDataSource pool = new HikariDataSource() {
+            @Override
+            public Credentials getCredentials() {
+                return issue();
+            }
+        };
+
+        assertThat(connectTwice(pool)).containsExactly("user1:password1", "user2:password2");
+    }
+
+    @Test
+    void overriddenPasswordCountsInTheLegacyModeOfHikari() throws SQLException {
+        HikariDataSource pool = new HikariDataSource() {
+            @Override
+            public String getPassword() {
+                return issue().getPassword();
+            }
+        };
+        pool.setUsername("shop");
+        System.setProperty(LEGACY_OVERRIDE, "true");
+        try {
+            assertThat(connectTwice(pool)).containsExactly("shop:password1", "shop:password2");
+        } finally {
+            System.clearProperty(LEGACY_OVERRIDE);
+        }
+    }
+
+    /** The user may be in the URL. */
+    @Test
+    void passwordWithoutAUserIsSent() throws SQLException {
+        HikariDataSource pool = new HikariDataSource();
+        pool.setPassword("secret");
+
+        assertThat(connectTwice(pool)).containsExactly("null:secret", "null:secret");
+    }
+}
