@@ -113,13 +113,24 @@ final class ConnectionFactoryAdapter {
         JedisClientConfiguration client = factory.getClientConfiguration();
         boolean hasCode = client.getClientConfigCustomizer().isPresent()
                 || client.getClientCustomizer().isPresent();
-        if (hasCode || (factory.isUseSsl() && client.getSslSocketFactory().isPresent())) {
+        if (hasCode || (factory.isUseSsl() && hasTlsSettings(client))) {
             throw new InvalidLockConfigurationException(
                     "The application's Jedis client has %s, which cannot be copied to the Lettuce client of the locks"
                             .formatted(hasCode ? "settings made by code" : "TLS settings"),
                     "Set lock.redis.url to 'rediss://…', or define a Lettuce RedisClient bean marked with @LockClient");
         }
         return factory.isUseSsl();
+    }
+
+    /** Parameters that only turn on host name verification do not count: Lettuce does that by default. */
+    private static boolean hasTlsSettings(JedisClientConfiguration client) {
+        return client.getSslSocketFactory().isPresent()
+                || client.getHostnameVerifier().isPresent()
+                || client.getSslParameters()
+                        .filter(tls -> tls.getProtocols() != null
+                                || tls.getCipherSuites() != null
+                                || tls.getAlgorithmConstraints() != null)
+                        .isPresent();
     }
 
     private static RedisURI.Builder standalone(@Nullable RedisStandaloneConfiguration configuration) {
