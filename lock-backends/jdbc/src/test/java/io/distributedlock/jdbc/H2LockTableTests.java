@@ -5,6 +5,6 @@ class H2LockTableTests extends LockTableContract {
 
     @Override
     TestDatabase database() {
-        return new TestDatabase("jdbc:h2:mem:statements;DB_CLOSE_DELAY=-1");
+        return new TestDatabase("jdbc:h2:mem:statements;DB_CLOSE_DELAY=-1;IGNORECASE=TRUE");
     }
 }

@@ -73,6 +73,18 @@ class JdbcLockBackendTests {
     }
 
     @Test
+    void reportsAnExistingTableThatIgnoresCase() throws Exception {
+        database.execute("create table caseless (name varchar_ignorecase(700) primary key, version bigint,"
+                + " written bigint, queue varchar)");
+        try (JdbcLockBackend caseless = new JdbcLockBackend(database, "test", "caseless")) {
+            assertThat(caseless.check().get(30, TimeUnit.SECONDS).findings())
+                    .singleElement()
+                    .asString()
+                    .contains("ignores case", "schema-h2.sql");
+        }
+    }
+
+    @Test
     void locksOfDifferentNamespacesNeverShareARow() throws Exception {
         try (Client shop = Client.of(database, "shop");
                 Client orders = Client.of(database, "shop:orders");

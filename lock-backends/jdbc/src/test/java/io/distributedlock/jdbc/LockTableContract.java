@@ -68,6 +68,34 @@ abstract class LockTableContract {
         database().execute("update distributed_lock set written = written - " + time.toNanos() / 1_000);
     }
 
+    @Test
+    void namesThatDifferInCaseAccentsOrTrailingSpacesHaveSeparateRows() throws SQLException {
+        insert("a", "A", "a ", "\u00E4");
+
+        assertThat(one.mergesNames()).isFalse();
+    }
+
+    @Test
+    void columnThatMergesNamesIsDetected() throws SQLException {
+        List<String> types =
+                switch (one.dialect()) {
+                    case H2 -> List.of("varchar_ignorecase(700)");
+                    case POSTGRESQL -> List.of("char(700)");
+                    case MYSQL, MARIADB ->
+                        List.of("varchar(700) collate utf8mb4_general_ci", "varchar(700) collate utf8mb4_bin");
+                };
+        for (String type : types) {
+            database().execute("create table merging_lock (name " + type + ")");
+            try {
+                assertThat(new LockTable(one.connection(), one.dialect(), "merging_lock", false).mergesNames())
+                        .as(type)
+                        .isTrue();
+            } finally {
+                database().execute("drop table merging_lock");
+            }
+        }
+    }
+
     @ParameterizedTest(name = "expected version {0}")
     @ValueSource(longs = {0, 1})
     void secondWriterOfAVersionIsRefused(long expected) throws SQLException {

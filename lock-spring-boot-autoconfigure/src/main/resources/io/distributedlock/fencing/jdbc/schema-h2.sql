@@ -1,8 +1,9 @@
 -- Fencing marks: the last holder that entered each resource. lock.fencing.jdbc.table sets the name of the table.
+-- varchar_casesensitive distinguishes upper and lower case also with IGNORECASE=TRUE.
 create table if not exists lock_fence (
-    resource varchar(700) primary key,
+    resource varchar_casesensitive(700) primary key,
     token bigint not null,
-    holder varchar(100) not null,
+    holder varchar_casesensitive(100) not null,
     touched timestamp(6) with time zone not null
 );
 create index if not exists lock_fence_touched on lock_fence (touched);
