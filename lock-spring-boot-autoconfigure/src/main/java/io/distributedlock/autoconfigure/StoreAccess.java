@@ -17,6 +17,10 @@ record StoreAccess(String setting) {
             "WRONGPASS|NOAUTH|AUTH failed|without any password|DB index|cluster support disabled|Exception"
                     + " authenticating MongoCredential|SQLSTATE (28|3D|90013|90146)|Unknown database|Access denied for user");
 
+    /** Lettuce sometimes reports a rejected login like this, without the server's reply. */
+    private static final Pattern CLOSED_IN_HANDSHAKE =
+            Pattern.compile("Connection closed prematurely|closed the connection at once");
+
     String remedy(Throwable failure) {
         String chain = Stream.iterate(failure, cause -> cause != null, Throwable::getCause)
                 .limit(20)
@@ -24,6 +28,9 @@ record StoreAccess(String setting) {
                 .collect(Collectors.joining("\n"));
         if (REFUSED.matcher(chain).find()) {
             return "Correct " + setting;
+        }
+        if (CLOSED_IN_HANDSHAKE.matcher(chain).find()) {
+            return "Check that the server accepts connections, and check the user, password and TLS of " + setting;
         }
         return UNREACHABLE.matcher(chain).find() ? "Start the server, or correct " + setting : "";
     }
