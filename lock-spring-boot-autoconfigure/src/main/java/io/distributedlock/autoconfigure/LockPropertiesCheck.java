@@ -17,7 +17,7 @@ import org.springframework.core.env.Environment;
 /**
  * Fails at startup, before other beans are created, for {@code lock.*} keys and values that Spring Boot's binding would
  * ignore, misread or reject without a fix: misspelt keys, durations without a unit, features of later versions. Logs texts
- * with stray characters.
+ * with stray characters, and a Redis client that the starter has changed.
  */
 final class LockPropertiesCheck implements BeanFactoryPostProcessor, PriorityOrdered {
 
@@ -43,6 +43,7 @@ final class LockPropertiesCheck implements BeanFactoryPostProcessor, PriorityOrd
         new UnknownKeys().check(environment);
         checkDurations("lock", LockProperties.class);
         StrayCharacters.findings(environment).forEach(log::warn);
+        JedisWarning.find(beanFactory, environment).ifPresent(log::warn);
     }
 
     /** Binding accepts more words than conditions do: with {@code off}, the locks would silently stay in the store. */
@@ -50,7 +51,7 @@ final class LockPropertiesCheck implements BeanFactoryPostProcessor, PriorityOrd
         binder.bind("lock.enabled", String.class).ifBound(value -> {
             if (!value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
                 throw new InvalidLockConfigurationException(
-                        "lock.enabled=%s is neither true nor false".formatted(value),
+                        "lock.enabled='%s' is neither true nor false".formatted(value),
                         "Set lock.enabled=false for locks in this JVM only, or remove it");
             }
         });
@@ -61,7 +62,7 @@ final class LockPropertiesCheck implements BeanFactoryPostProcessor, PriorityOrd
             if (Stream.of(Backend.values())
                     .noneMatch(backend -> backend.toString().equalsIgnoreCase(value))) {
                 throw new InvalidLockConfigurationException(
-                        "lock.backend=%s is not a backend".formatted(value), "Use one of " + Backend.all());
+                        "lock.backend='%s' is not a backend".formatted(value), "Use one of " + Backend.all());
             }
         });
     }
@@ -86,7 +87,7 @@ final class LockPropertiesCheck implements BeanFactoryPostProcessor, PriorityOrd
             DurationText.parse(value);
         } catch (IllegalArgumentException e) {
             throw new InvalidLockConfigurationException(
-                    "%s=%s is not a duration with a unit".formatted(key, value), "The value " + e.getMessage());
+                    "%s='%s' is not a duration with a unit".formatted(key, value), "The value " + e.getMessage());
         }
     }
 }

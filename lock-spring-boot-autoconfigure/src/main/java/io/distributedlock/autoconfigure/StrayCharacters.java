@@ -26,6 +26,9 @@ final class StrayCharacters {
     private static final Pattern AROUND = Pattern.compile("^[%1$s]+|[%1$s]+$".formatted(STRAY));
     private static final Pattern BETWEEN = Pattern.compile("[^%1$s].*[^%1$s]".formatted(STRAY), Pattern.DOTALL);
 
+    /** In a {@code .properties} file, a comment after a value is part of the value. */
+    private static final Pattern COMMENT = Pattern.compile("(\\s#|#\\s).*", Pattern.DOTALL);
+
     /** Some languages and emojis need joiners. */
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cf}&&[^\\u200C\\u200D]]");
 
@@ -83,10 +86,11 @@ final class StrayCharacters {
         }
         String read = escaped(HIDDEN, shown(key, value));
         String write = escaped(decoded(value).equals(value) ? HIDDEN : NOT_ASCII, shown(key, meant));
-        findings.add(("%1$s=%2$s has quotes, spaces or other characters that count, although they may not be meant."
+        String comment = COMMENT.matcher(value).find() ? " A comment needs a line of its own." : "";
+        findings.add(("%1$s=%2$s has quotes, spaces or other characters that count, although they may not be meant.%4$s"
                         + " Instances that read %3$s may hold the same locks at the same time. To change it, stop all"
                         + " instances and write %1$s=%3$s")
-                .formatted(key, read, write));
+                .formatted(key, read, write, comment));
     }
 
     private static String shown(String key, String value) {
@@ -94,7 +98,8 @@ final class StrayCharacters {
     }
 
     private static String meant(String value) {
-        String text = AROUND.matcher(Normalizer.normalize(decoded(value), Normalizer.Form.NFC))
+        String uncommented = COMMENT.matcher(decoded(value)).replaceFirst("");
+        String text = AROUND.matcher(Normalizer.normalize(uncommented, Normalizer.Form.NFC))
                 .replaceAll("");
         return NO_BREAK_SPACE.matcher(INVISIBLE.matcher(text).replaceAll("")).replaceAll(" ");
     }
