@@ -1,5 +1,7 @@
 package io.distributedlock.autoconfigure;
 
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import java.util.regex.Pattern;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -46,6 +48,8 @@ final class BesidePool extends AbstractDataSource {
         "org.postgresql.ds.common.BaseDataSource", "org.mariadb.jdbc.MariaDbDataSource", "org.h2.jdbcx.JdbcDataSource"
     };
 
+    private static final Pattern TLS_SETTING = Pattern.compile("(?i)ssl|tls|cert|trust|keystore|channelBinding|gssEnc");
+
     private final DataSource pool;
 
     /** @param dataSource the pool, or what the application wraps around it */
@@ -83,6 +87,27 @@ final class BesidePool extends AbstractDataSource {
         boolean hasProperties = Stream.of(DRIVER_PROPERTIES)
                 .anyMatch(name -> ReflectionUtils.findMethod(pool.getClass(), name) != null);
         return hasProperties ? call(pool, "getConnectionFactoryClassName").isEmpty() : isA(MYSQL) || isA(URL_ONLY);
+    }
+
+    /**
+     * Returns the TLS settings of the pool for this URL, if a routing {@code DataSource} has one. Other settings could select
+     * another schema, and so other locks.
+     */
+    Properties tlsSettingsFor(String url) {
+        Properties tls = new Properties();
+        if (pool instanceof AbstractRoutingDataSource routing) {
+            Stream.concat(
+                            routing.getResolvedDataSources().values().stream(),
+                            Stream.ofNullable(routing.getResolvedDefaultDataSource()))
+                    .map(target -> new BesidePool(target).tlsSettingsFor(url))
+                    .filter(settings -> !settings.isEmpty())
+                    .findFirst()
+                    .ifPresent(tls::putAll);
+        } else if (text(pool, "getJdbcUrl", "getUrl").filter(url::equals).isPresent()) {
+            tls.putAll(driverProperties());
+            tls.keySet().removeIf(key -> !TLS_SETTING.matcher(key.toString()).find());
+        }
+        return tls;
     }
 
     @Override

@@ -47,7 +47,7 @@ record LockDatabase(String setting, DataSource connections) {
                         : "the DataSource '" + name + "'",
                 Optional.<DataSource>of(beside)
                         .filter(known -> beside.hasAddress())
-                        .or(() -> Optional.ofNullable(details.getIfUnique()).map(LockDatabase::at))
+                        .or(() -> Optional.ofNullable(details.getIfUnique()).map(address -> at(address, beside)))
                         .orElseThrow(() -> new InvalidLockConfigurationException(
                                 "The locks need connections of their own, but the bean '%s' (%s) does not say where its database is"
                                         .formatted(name, pool.getClass().getSimpleName()),
@@ -57,7 +57,7 @@ record LockDatabase(String setting, DataSource connections) {
     private static void warnOfUnknownSettings(String name, DataSource pool) {
         log.warn(
                 "The driver settings of the DataSource '{}' ({}) cannot be copied to the connections of the locks,"
-                        + " which have only the TLS settings that are in the URL. To give them others, {}, that is"
+                        + " which may lack TLS settings that are not in the URL. To give them others, {}, that is"
                         + " a HikariDataSource or has no pool",
                 name,
                 pool.getClass().getSimpleName(),
@@ -78,13 +78,15 @@ record LockDatabase(String setting, DataSource connections) {
                                 + OWN);
     }
 
-    private static DataSource at(JdbcConnectionDetails details) {
-        return DataSourceBuilder.create()
+    private static DataSource at(JdbcConnectionDetails details, BesidePool application) {
+        SimpleDriverDataSource direct = DataSourceBuilder.create()
                 .type(SimpleDriverDataSource.class)
                 .url(details.getJdbcUrl())
                 .driverClassName(details.getDriverClassName())
                 .username(details.getUsername())
                 .password(details.getPassword())
                 .build();
+        direct.setConnectionProperties(application.tlsSettingsFor(details.getJdbcUrl()));
+        return direct;
     }
 }

@@ -1,5 +1,7 @@
 package io.distributedlock.autoconfigure;
 
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mysql.cj.jdbc.MysqlDataSource;
@@ -126,25 +128,56 @@ class DatabaseLoginTests {
 
     @Test
     void dataSourceWithUnreadableSettingsIsReported(CapturedOutput output) {
-        lock(application.withBean("routing", DataSource.class, Opaque::new).withBean(
-                JdbcConnectionDetails.class, () -> new JdbcConnectionDetails() {
-                    @Override
-                    public String getUsername() {
-                        return "sa";
-                    }
-
-                    @Override
-                    public String getPassword() {
-                        return "";
-                    }
-
-                    @Override
-                    public String getJdbcUrl() {
-                        return url;
-                    }
-                }));
+        lock(withDetails().withBean("routing", DataSource.class, Opaque::new));
 
         assertThat(output).contains("'routing' (Opaque) " + WARNING, "TLS", "@LockClient");
+    }
+
+    @Test
+    void routingDataSourceKeepsTheTlsSettingsOfItsPool() {
+        HikariDataSource pool = new HikariDataSource();
+        pool.setJdbcUrl(url);
+        pool.addDataSourceProperty("sslmode", "verify-full");
+        pool.addDataSourceProperty("currentSchema", "tenant");
+        AbstractRoutingDataSource routing = new AbstractRoutingDataSource() {
+            @Override
+            protected Object determineCurrentLookupKey() {
+                return "tenant";
+            }
+        };
+        routing.setTargetDataSources(Map.of("tenant", pool));
+
+        lock(withDetails().withBean(DataSource.class, () -> routing));
+
+        assertThat(logins)
+                .isNotEmpty()
+                .allSatisfy(login -> assertThat(login)
+                        .containsEntry("sslmode", "verify-full")
+                        .doesNotContainKey("currentSchema"));
+    }
+
+    private ApplicationContextRunner withDetails() {
+        return application.withBean(JdbcConnectionDetails.class, () -> new JdbcConnectionDetails() {
+            @Override
+            public String getUsername() {
+                return "sa";
+            }
+
+            @Override
+            public String getPassword() {
+                return "";
+            }
+
+            @Override
+            public String getJdbcUrl() {
+                return url;
+            }
+
+            @Override
+            public String getDriverClassName() {
+                return RecordingDriver.class.getName();
+            }
+        });
     }
 
     /** As a secret store does. */
