@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.bson.Document;
 
-/** A {@code mongod} on a free port of 127.0.0.1, with its data in a temporary directory. */
+/** A {@code mongod} or {@code mongos} on a free port of 127.0.0.1, with its data in a temporary directory. */
 final class MongoDbProcess extends ServerProcess {
 
     static final String REPLICA_SET = "test";
+
+    private static final String ROUTER = "mongos";
 
     private final Path binary;
     private final List<String> options;
@@ -39,9 +41,27 @@ final class MongoDbProcess extends ServerProcess {
 
     /** Starts a new replica set. Returns when it has a primary. */
     static List<MongoDbProcess> startReplicaSet(Path binary, int size) throws IOException {
+        return startReplicaSet(binary, size, REPLICA_SET, List.of());
+    }
+
+    /** Starts a router, which comes first in the result, a config server and one shard. */
+    static List<MongoDbProcess> startSharded(Path binary) throws IOException {
+        MongoDbProcess config =
+                startReplicaSet(binary, 1, "config", List.of("--configsvr")).get(0);
+        MongoDbProcess shard =
+                startReplicaSet(binary, 1, "shard", List.of("--shardsvr")).get(0);
+        MongoDbProcess router = start(binary.resolveSibling(ROUTER), List.of("--configdb=config/" + config.address()));
+        router.run(new Document("addShard", "shard/" + shard.address()));
+        return List.of(router, shard, config);
+    }
+
+    private static List<MongoDbProcess> startReplicaSet(Path binary, int size, String name, List<String> role)
+            throws IOException {
+        List<String> options = new ArrayList<>(List.of("--replSet", name, "--oplogSize", "64"));
+        options.addAll(role);
         List<MongoDbProcess> members = new ArrayList<>();
         for (int i = 0; i < size; i++) {
-            members.add(new MongoDbProcess(binary, List.of("--replSet", REPLICA_SET, "--oplogSize", "64")));
+            members.add(new MongoDbProcess(binary, options));
             members.get(i).launch();
         }
         members.forEach(MongoDbProcess::awaitReady);
@@ -54,9 +74,7 @@ final class MongoDbProcess extends ServerProcess {
         members.get(0)
                 .run(new Document(
                         "replSetInitiate",
-                        new Document("_id", REPLICA_SET)
-                                .append("members", addresses)
-                                .append("settings", settings)));
+                        new Document("_id", name).append("members", addresses).append("settings", settings)));
         await("primary of the replica set")
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> members.stream()
@@ -70,16 +88,17 @@ final class MongoDbProcess extends ServerProcess {
 
     @Override
     ProcessBuilder program() throws IOException {
-        Path data = Files.createDirectories(directory.path().resolve("data"));
         List<String> command = new ArrayList<>(List.of(
                 binary.toString(),
                 "--bind_ip=127.0.0.1",
                 "--port=" + port,
-                "--dbpath=" + data,
                 "--nounixsocket",
-                "--wiredTigerCacheSizeGB=0.25",
                 // Tests let single commands fail.
                 "--setParameter=enableTestCommands=1"));
+        if (!binary.endsWith(ROUTER)) {
+            Path data = Files.createDirectories(directory.path().resolve("data"));
+            command.addAll(List.of("--dbpath=" + data, "--wiredTigerCacheSizeGB=0.25"));
+        }
         command.addAll(options);
         return new ProcessBuilder(command);
     }

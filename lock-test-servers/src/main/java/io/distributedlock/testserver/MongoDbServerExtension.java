@@ -32,6 +32,9 @@ public final class MongoDbServerExtension extends ServerExtension {
     private static final int PORT_IN_CONTAINER = 27017;
     private static final Pattern VERSION = Pattern.compile("db version v(\\S+)");
 
+    /** In place of the size of a replica set. */
+    private static final int SHARDED = -1;
+
     private final boolean mayBeShared;
     private final int size;
     private final List<String> options;
@@ -73,6 +76,15 @@ public final class MongoDbServerExtension extends ServerExtension {
      */
     public static MongoDbServerExtension standalone(String... options) {
         return new MongoDbServerExtension(false, 0, options);
+    }
+
+    /**
+     * A sharded cluster of its own, with one shard. Needs {@code mongos} in the directory of {@code mongod}.
+     *
+     * @return to be registered in a static field
+     */
+    public static MongoDbServerExtension sharded() {
+        return new MongoDbServerExtension(false, SHARDED);
     }
 
     /**
@@ -190,11 +202,15 @@ public final class MongoDbServerExtension extends ServerExtension {
     }
 
     private void start(Path binary) throws IOException {
-        members = size == 0
-                ? List.of(MongoDbProcess.start(binary, options))
-                : MongoDbProcess.startReplicaSet(binary, size);
-        url = "mongodb://" + String.join(",", addresses())
-                + (size == 0 ? "" : "/?replicaSet=" + MongoDbProcess.REPLICA_SET);
+        if (size > 0) {
+            members = MongoDbProcess.startReplicaSet(binary, size);
+            url = "mongodb://" + String.join(",", addresses()) + "/?replicaSet=" + MongoDbProcess.REPLICA_SET;
+        } else {
+            members = size == SHARDED
+                    ? MongoDbProcess.startSharded(binary)
+                    : List.of(MongoDbProcess.start(binary, options));
+            url = "mongodb://" + members.get(0).address();
+        }
         flavour = "mongod %s on PATH at %s".formatted(Programs.version(binary, VERSION), url);
     }
 

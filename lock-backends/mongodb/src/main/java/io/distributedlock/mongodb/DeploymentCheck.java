@@ -1,47 +1,109 @@
 package io.distributedlock.mongodb;
 
+import com.mongodb.MongoClientSettings;
 import com.mongodb.MongoException;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoDatabase;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.bson.Document;
+import org.jspecify.annotations.Nullable;
 
 /** Looks for what makes locks in a MongoDB less safe, or slower, than they could be. */
 final class DeploymentCheck {
 
-    private final MongoClient client;
+    private static final int WIRE_VERSION_OF_6_0 = 17;
 
-    DeploymentCheck(MongoClient client) {
+    /**
+     * Renewals can fail for three election timeouts: the election may need two rounds, and the driver has to notice a
+     * primary that froze. Just before a renewal, a little more than half of a lease is left.
+     */
+    private static final int ELECTION_TIMEOUTS_PER_LEASE = 6;
+
+    private static final String NEEDS_ROLE = ". This assumes MongoDB's defaults and no hidden members: reading the"
+            + " configuration needs the role clusterMonitor";
+
+    private final MongoClient client;
+    private final @Nullable Duration leaseTime;
+
+    /** @param leaseTime that of most locks; {@code null} if it is unknown */
+    DeploymentCheck(MongoClient client, @Nullable Duration leaseTime) {
         this.client = client;
+        this.leaseTime = leaseTime;
     }
 
     /** Waits for the first connection of an application, but not for servers that are known to be down. */
     List<String> findings() {
         boolean down = client.getClusterDescription().getServerDescriptions().stream()
                 .allMatch(server -> server.getException() != null);
-        MongoDatabase admin = client.getDatabase("admin").withTimeout(down ? 1 : 10, TimeUnit.SECONDS);
-        Document server = admin.runCommand(new Document("hello", 1));
-        if (server.containsKey("setName")) {
-            return confirmsBeforeWriting(admin)
-                    ? List.of("the replica set confirms writes before they are on disk, so a power failure can lose the"
-                            + " latest locks. Set its writeConcernMajorityJournalDefault to true")
-                    : List.of();
-        }
-        return server.containsKey("msg") // a router of a sharded cluster
-                ? List.of()
-                : List.of("MongoDB runs as a single server, which cannot notify clients, so calls wait up to 400 ms"
-                        + " longer for a lock. Make it a replica set, if only of one member");
+        MongoDatabase admin = client.getDatabase("admin")
+                .withCodecRegistry(MongoClientSettings.getDefaultCodecRegistry())
+                .withTimeout(down ? 1 : 10, TimeUnit.SECONDS);
+        Document hello = admin.runCommand(new Document("hello", 1));
+        return findings(hello, () -> replicaSet(admin, hello), leaseTime);
     }
 
-    /** {@code false} if the user may not know. */
-    private static boolean confirmsBeforeWriting(MongoDatabase admin) {
+    private static ReplicaSet replicaSet(MongoDatabase admin, Document hello) {
         try {
-            return !admin.runCommand(new Document("replSetGetConfig", 1))
-                    .get("config", Document.class)
-                    .getBoolean("writeConcernMajorityJournalDefault", true);
+            return ReplicaSet.ofConfig(
+                    admin.runCommand(new Document("replSetGetConfig", 1)).get("config", Document.class));
         } catch (MongoException forbidden) {
-            return false;
+            return ReplicaSet.ofHello(hello);
         }
+    }
+
+    static List<String> findings(Document hello, Supplier<ReplicaSet> replicaSet, @Nullable Duration leaseTime) {
+        List<String> findings = new ArrayList<>();
+        if (hello.getInteger("maxWireVersion", 0) < WIRE_VERSION_OF_6_0) {
+            findings.add("MongoDB is older than 6.0, the earliest version that locks support. Upgrade it");
+        }
+        if (hello.containsKey("setName")) {
+            findings.addAll(findings(replicaSet.get(), leaseTime));
+        } else if (hello.containsKey("msg")) { // a router of a sharded cluster
+            shortLease(leaseTime, ReplicaSet.DEFAULT_ELECTION_TIMEOUT)
+                    .ifPresent(finding -> findings.add(finding + ". This assumes MongoDB's defaults for the shards"));
+        } else {
+            findings.add("MongoDB runs as a single server, which cannot notify clients, so calls wait up to 400 ms"
+                    + " longer for a lock. Make it a replica set, if only of one member");
+        }
+        return findings;
+    }
+
+    private static List<String> findings(ReplicaSet set, @Nullable Duration leaseTime) {
+        List<String> findings = new ArrayList<>();
+        if (!set.journaled()) {
+            findings.add("the replica set confirms writes before they are on disk, so a power failure can lose the"
+                    + " latest locks. Set its writeConcernMajorityJournalDefault to true");
+        }
+        if (set.voters() <= 1) {
+            return findings; // nobody expects a failover
+        }
+        String caveat = set.assumed() ? NEEDS_ROLE : "";
+        if (!set.survivesTheLossOfAMember()) {
+            findings.add(("the failure of one member can stop all locks: the replica set has %d voting members, %d of"
+                                    + " them with current data. Use at least three that hold data, and no arbiter or"
+                                    + " delayed member that votes%s")
+                    .formatted(set.voters(), set.upToDate(), caveat));
+        }
+        shortLease(leaseTime, set.electionTimeout()).ifPresent(finding -> findings.add(finding + caveat));
+        return findings;
+    }
+
+    private static Optional<String> shortLease(@Nullable Duration leaseTime, Duration electionTimeout) {
+        Duration needed = electionTimeout.multipliedBy(ELECTION_TIMEOUTS_PER_LEASE);
+        if (leaseTime == null || leaseTime.compareTo(needed) >= 0) {
+            return Optional.empty();
+        }
+        return Optional.of(("held locks can be lost when the primary fails: the lease time is %s, and an election"
+                        + " starts only after %s. Set lock.lease-time=%s")
+                .formatted(print(leaseTime), print(electionTimeout), print(needed)));
+    }
+
+    private static String print(Duration time) {
+        return time.toMillisPart() == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
     }
 }

@@ -3,6 +3,8 @@ package io.distributedlock.mongodb;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.mongodb.ConnectionString;
+import com.mongodb.MongoClientSettings;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
@@ -13,9 +15,14 @@ import io.distributedlock.engine.LockEngine;
 import io.distributedlock.testserver.MongoDbServerExtension;
 import java.time.Instant;
 import java.util.Date;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.bson.BsonType;
 import org.bson.Document;
+import org.bson.codecs.BsonTypeClassMap;
+import org.bson.codecs.DocumentCodecProvider;
+import org.bson.codecs.configuration.CodecRegistries;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -69,6 +76,21 @@ class MongoLockBackendTests {
                     .singleElement()
                     .asString()
                     .contains("replica set");
+        }
+    }
+
+    @Test
+    @DisplayName("ignores the codecs of the application")
+    void codecsDoNotMatter() throws Exception {
+        BsonTypeClassMap types = new BsonTypeClassMap(Map.of(BsonType.DATE_TIME, Instant.class));
+        MongoClientSettings settings = MongoClientSettings.builder()
+                .applyConnectionString(new ConnectionString(mongoDb.url()))
+                .codecRegistry(CodecRegistries.fromProviders(
+                        new DocumentCodecProvider(types), MongoClientSettings.getDefaultCodecRegistry()))
+                .build();
+        try (MongoClient withCodecs = MongoClients.create(settings);
+                MongoLockBackend backend = new MongoLockBackend(withCodecs, "shop", "test", "distributed_lock")) {
+            assertThat(backend.check().get(1, TimeUnit.MINUTES).findings()).hasSize(1);
         }
     }
 

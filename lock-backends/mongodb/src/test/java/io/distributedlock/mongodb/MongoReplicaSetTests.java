@@ -96,6 +96,49 @@ class MongoReplicaSetTests {
     }
 
     @Test
+    @Timeout(value = 5, unit = TimeUnit.MINUTES)
+    @DisplayName("outlast MongoDB's default election timeout with the lease time that health names")
+    void defaultElectionTimeout() throws Exception {
+        try (Lease held = one.acquire(LockRequest.of("outlasts").leaseTime(Duration.ofSeconds(60)));
+                MongoLockBackend defaults =
+                        new MongoLockBackend(client, "defaults", "test", "distributed_lock", Duration.ofSeconds(15))) {
+            elections(10_000, 2_000);
+            assertThat(defaults.check().get(1, TimeUnit.MINUTES).findings())
+                    .singleElement()
+                    .asString()
+                    .endsWith("Set lock.lease-time=60s");
+            // The next renewal is due when 34 s are left, so it falls into the election.
+            Duration beforeRenewal = Duration.ofSeconds(42);
+            await().atMost(LONG).until(() -> held.remaining().compareTo(beforeRenewal) < 0);
+            int primary = mongoDb.addresses().indexOf(primary());
+
+            mongoDb.kill(primary);
+
+            try {
+                await().atMost(LONG)
+                        .until(() -> !held.isHeld() || held.remaining().compareTo(beforeRenewal) > 0);
+                assertThat(held.isHeld()).isTrue();
+                assertStoreNames(held);
+            } finally {
+                mongoDb.start(primary);
+            }
+        } finally {
+            elections(2_000, 500);
+        }
+    }
+
+    private void elections(int timeoutMillis, int heartbeatMillis) {
+        await().atMost(LONG).ignoreExceptions().untilAsserted(() -> {
+            Document config = admin(new Document("replSetGetConfig", 1)).get("config", Document.class);
+            config.append("version", config.getInteger("version") + 1)
+                    .get("settings", Document.class)
+                    .append("electionTimeoutMillis", timeoutMillis)
+                    .append("heartbeatIntervalMillis", heartbeatMillis);
+            admin(new Document("replSetReconfig", config));
+        });
+    }
+
+    @Test
     @DisplayName("notify only the instances that hold them or are next")
     void notificationsAreFiltered() {
         MongoCollection<Document> locks = client.getDatabase("test").getCollection("notifications");
