@@ -14,7 +14,8 @@ import org.springframework.core.env.Environment;
  * and credentials apply.
  *
  * <p>A client bean wins over Spring Data's beans, even if they use another server or database: released versions keep
- * their locks there, and would not exclude an instance that chose differently. {@link MongoDbMismatchWarning} reports it.
+ * their locks there, and would not exclude an instance that chose differently.
+ * {@link MongoDbMismatchWarning} reports the difference.
  *
  * @param setting what has the address, for messages
  */

@@ -98,7 +98,7 @@ final class MongoDbMismatchWarning implements SmartInitializingSingleton {
                 .isPresent();
     }
 
-    /** The templates, else the factories: Spring Boot's factory may be unused if the application has its own template. */
+    /** The templates, else the factories: Spring Boot's factory may be unused next to a custom template. */
     private List<User> users(SpringDataMongo kind) {
         List<Class<?>> types = new ArrayList<>(kind.types(beans.getBeanClassLoader()));
         Collections.reverse(types);
