@@ -3,6 +3,7 @@ package io.distributedlock.aop;
 import io.distributedlock.Lease;
 import io.distributedlock.LockListener;
 import io.distributedlock.LockLostException;
+import io.distributedlock.LossReason;
 import io.distributedlock.aop.declaration.LockedMethod;
 import java.util.List;
 import java.util.function.Consumer;
@@ -98,7 +99,7 @@ final class LossPolicy {
         LockedMethod locked = scope.locked();
         for (Lease lease : scope.leases().all()) {
             LockLostException lost = Leases.lossOf(lease);
-            if (lost != null) {
+            if (lost != null && !isIntended(lost, scope, outcome)) {
                 return new LockLostException(
                         lost.lockName(),
                         "%s. %s %s".formatted(lost.getMessage(), locked, outcome.meaning),
@@ -107,6 +108,13 @@ final class LossPolicy {
             }
         }
         return null;
+    }
+
+    /** A method that closes the context gives up its locks. A transaction that is still open must not commit without them. */
+    private static boolean isIntended(LockLostException lost, LockScope scope, Outcome outcome) {
+        return lost.reason() == LossReason.SHUTDOWN
+                && scope.closesContext()
+                && (outcome == Outcome.COMPLETED || outcome == Outcome.COMMITTED);
     }
 
     private boolean isBegunBy(GuardedInvocation invocation) {
