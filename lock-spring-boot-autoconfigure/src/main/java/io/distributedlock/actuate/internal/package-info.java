@@ -1,0 +1,5 @@
+/** How HTTP and JMX requests name a lock. */
+@NullMarked
+package io.distributedlock.actuate.internal;
+
+import org.jspecify.annotations.NullMarked;
