@@ -95,7 +95,7 @@ abstract class ExactNameContract {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "/s3://bucket/a", "/a;b", "/a/", "//a", "/a//b", "/;b/a", "/a?name=b", "?name=a&name=b", "?name=a&b",
+                "/s3://bucket/a", "/a;b", "/a/", "//a", "/a//b", "/;b/a", "/a?name=b", "/actuator/locks?name=a", "?name=a&name=b", "?name=a&b",
                 "?name=a+b"
             })
     void ambiguousRequestIsRefusedWithTheFix(String request) throws Exception {

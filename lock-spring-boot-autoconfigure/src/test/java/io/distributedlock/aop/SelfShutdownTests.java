@@ -136,6 +136,15 @@ class SelfShutdownTests {
     }
 
     @Test
+    void methodThatHasCommittedReturnsItsExitCode() {
+        run((batch, context) -> assertThat(batch.run(() -> {
+                    new TransactionTemplate(transactions).executeWithoutResult(committed -> {});
+                    return exit(context);
+                }))
+                .isEqualTo(7));
+    }
+
+    @Test
     void transactionsThatAreOpenAtTheCloseRollBack() {
         JdbcTemplate jdbc = new JdbcTemplate(database);
         jdbc.execute("create table result (id int)");

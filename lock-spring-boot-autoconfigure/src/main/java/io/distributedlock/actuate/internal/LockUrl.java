@@ -2,7 +2,6 @@ package io.distributedlock.actuate.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -26,16 +25,22 @@ record LockUrl(String path, @Nullable String query) {
      * Returns the name in the query or the path.
      *
      * @param segments of the path after the endpoint's own, as Spring has parsed them
+     * @param root the endpoint's own path, such as {@code /actuator/locks}
      * @throws InvalidEndpointRequestException if the request is ambiguous
      */
-    String name(List<String> segments) {
+    String name(List<String> segments, @Nullable String root) {
         if (query == null || !hasNameParameter()) {
             return inPath(segments);
         }
-        if (!segments.isEmpty()) {
+        // Spring Boot 3.5 replaces the segments with the query parameter of the same name.
+        if (!segments.isEmpty() && !endsAt(root)) {
             throw ambiguous("it has a name in the path and one in the query");
         }
         return inQuery(query);
+    }
+
+    private boolean endsAt(@Nullable String root) {
+        return root != null && path.endsWith(root) && !path.contains(root + "/");
     }
 
     private String inQuery(String parameters) {
@@ -49,16 +54,20 @@ record LockUrl(String path, @Nullable String query) {
     }
 
     private String inPath(List<String> segments) {
-        List<String> sent = Arrays.stream(path.split("/", -1)).map(this::decode).toList();
-        int first = sent.size() - segments.size();
-        if (first < 1 || !sent.subList(first, sent.size()).equals(segments) || isDropped(sent.get(first - 1))) {
+        List<String> sent = List.of(path.split("/", -1));
+        int root = sent.size() - segments.size() - 1;
+        if (root < 0 || !isUnchanged(sent.subList(root, sent.size()), segments)) {
             throw ambiguous("a path loses semicolons, outer spaces, and leading, trailing or repeated slashes");
         }
         return String.join("/", segments);
     }
 
-    private static boolean isDropped(String segment) {
-        return segment.trim().isEmpty() || segment.contains(";");
+    /** @param sent begins one segment earlier, which is the endpoint's own unless Spring has dropped one */
+    private boolean isUnchanged(List<String> sent, List<String> segments) {
+        List<String> decoded = sent.stream().map(this::decode).toList();
+        return sent.stream().noneMatch(segment -> segment.contains(";"))
+                && !decoded.get(0).trim().isEmpty()
+                && decoded.subList(1, decoded.size()).equals(segments);
     }
 
     private String decode(String encoded) {

@@ -3,10 +3,12 @@ package io.distributedlock.actuate.internal;
 import io.distributedlock.actuate.LocksEndpoint;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.Selector.Match;
+import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
 import org.springframework.web.filter.reactive.ServerWebExchangeContextFilter;
@@ -20,8 +22,8 @@ public final class LocksReactiveExtension {
 
     private final WebOperations operations;
 
-    public LocksReactiveExtension(LocksEndpoint endpoint) {
-        this.operations = new WebOperations(endpoint);
+    public LocksReactiveExtension(LocksEndpoint endpoint, ObjectProvider<PathMappedEndpoints> paths) {
+        this.operations = new WebOperations(endpoint, paths);
     }
 
     @ReadOperation

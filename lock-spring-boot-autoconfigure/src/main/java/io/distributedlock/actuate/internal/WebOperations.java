@@ -5,11 +5,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.endpoint.EndpointId;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
+import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 /** The endpoint's HTTP operations for both web stacks. A URL is {@code null} if the server does not expose its request. */
-record WebOperations(LocksEndpoint endpoint) {
+record WebOperations(LocksEndpoint endpoint, ObjectProvider<PathMappedEndpoints> paths) {
 
     WebEndpointResponse<Object> leases(@Nullable LockUrl url) {
         return url != null && url.hasNameParameter() ? lock(url) : respond(endpoint::leases);
@@ -23,8 +26,13 @@ record WebOperations(LocksEndpoint endpoint) {
         return respond(() -> endpoint.release(name(url, segments)));
     }
 
-    private static String name(@Nullable LockUrl url, String... segments) {
-        return url == null ? String.join("/", segments) : url.name(List.of(segments));
+    private String name(@Nullable LockUrl url, String... segments) {
+        return url == null ? String.join("/", segments) : url.name(List.of(segments), root());
+    }
+
+    private @Nullable String root() {
+        PathMappedEndpoints mapped = paths.getIfUnique();
+        return mapped == null ? null : mapped.getPath(EndpointId.of("locks"));
     }
 
     /** Spring Boot's error page omits the message by default, and the message contains the fix. */
