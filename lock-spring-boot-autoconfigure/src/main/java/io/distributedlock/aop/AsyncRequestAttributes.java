@@ -15,8 +15,8 @@ import org.springframework.web.context.request.ServletRequestAttributes;
  * The request and session scopes of a servlet request, for locked methods on other threads. Spring deactivates its own
  * attributes when the dispatch ends, which may be before such a method has its lock.
  *
- * <p>These attributes use the request until it is complete, including its asynchronous part. The container may then reuse
- * the request object, so they continue with a copy.
+ * <p>These attributes use the request until it is complete, including its asynchronous part. The container may then
+ * reuse the request object, so they continue with a copy.
  */
 final class AsyncRequestAttributes extends ServletRequestAttributes {
 

@@ -110,7 +110,7 @@ final class LossPolicy {
         return null;
     }
 
-    /** A method that closes the context gives up its locks. A transaction that is still open must not commit without them. */
+    /** A method that closes the context gives up its locks. An open transaction must not commit without them. */
     private static boolean isIntended(LockLostException lost, LockScope scope, Outcome outcome) {
         return lost.reason() == LossReason.SHUTDOWN
                 && scope.closesContext()

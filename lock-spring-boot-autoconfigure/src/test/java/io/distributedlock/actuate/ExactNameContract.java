@@ -87,7 +87,16 @@ abstract class ExactNameContract {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
-            value = {"/a|a", "/a/b|a/b", "/a,b|a,b", "/a%20b|a b", "/a+b|a+b", "/a%3Bb|a;b", "/a?_=1|a", "/s3:/bucket/a|s3:/bucket/a"})
+            value = {
+                "/a|a",
+                "/a/b|a/b",
+                "/a,b|a,b",
+                "/a%20b|a b",
+                "/a+b|a+b",
+                "/a%3Bb|a;b",
+                "/a?_=1|a",
+                "/s3:/bucket/a|s3:/bucket/a"
+            })
     void pathAddressesPlainNames(String request, String name) throws Exception {
         assertAddresses(request, name);
     }
@@ -95,7 +104,8 @@ abstract class ExactNameContract {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "/s3://bucket/a", "/a;b", "/a/", "//a", "/a//b", "/;b/a", "/a?name=b", "/actuator/locks?name=a", "?name=a&name=b", "?name=a&b",
+                "/s3://bucket/a", "/a;b", "/a/", "//a", "/a//b", "/;b/a", "/a?name=b",
+                "/actuator/locks?name=a", "?name=a&name=b", "?name=a&b",
                 "?name=a+b"
             })
     void ambiguousRequestIsRefusedWithTheFix(String request) throws Exception {

@@ -9,8 +9,8 @@ import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException
 import org.springframework.util.StringUtils;
 
 /**
- * The URL of a request as the client sent it, still percent-encoded. Spring drops empty path segments, matrix parameters
- * and spaces, and splits query parameters at commas, so its arguments may name another lock.
+ * The URL of a request as the client sent it, still percent-encoded. Spring drops empty path segments, matrix
+ * parameters and spaces, and splits query parameters at commas, so its arguments may name another lock.
  */
 record LockUrl(String path, @Nullable String query) {
 
@@ -85,8 +85,9 @@ record LockUrl(String path, @Nullable String query) {
     }
 
     private InvalidEndpointRequestException ambiguous(String cause) {
-        String reason = "The request '" + path + (query == null ? "" : "?" + query) + "' does not name one lock exactly: "
-                + cause + ". Send the percent-encoded name as the only parameter, and none in the path,"
+        String reason = "The request '" + path + (query == null ? "" : "?" + query)
+                + "' does not name one lock exactly: " + cause
+                + ". Send the percent-encoded name as the only parameter, and none in the path,"
                 + " as in /actuator/locks?name=s3%3A%2F%2Fbucket%2Fa";
         return new InvalidEndpointRequestException(reason, reason);
     }

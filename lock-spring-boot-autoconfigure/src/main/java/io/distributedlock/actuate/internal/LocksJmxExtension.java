@@ -10,8 +10,8 @@ import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.jmx.annotation.EndpointJmxExtension;
 
 /**
- * The endpoint over JMX. A string is the exact name; an array or list is joined with slashes. The parameters are objects
- * because Spring would split a string at commas to make an array, and join an array with commas to make a string.
+ * The endpoint over JMX. A string is the exact name; an array or list is joined with slashes. The parameters are
+ * objects because Spring would split a string at commas to make an array, and join an array to make a string.
  */
 @EndpointJmxExtension(endpoint = LocksEndpoint.class)
 public final class LocksJmxExtension {

@@ -11,7 +11,7 @@ import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException
 import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
-/** The endpoint's HTTP operations for both web stacks. A URL is {@code null} if the server does not expose its request. */
+/** The HTTP operations of both web stacks. A URL is {@code null} if the server does not expose its request. */
 record WebOperations(LocksEndpoint endpoint, ObjectProvider<PathMappedEndpoints> paths) {
 
     WebEndpointResponse<Object> leases(@Nullable LockUrl url) {
