@@ -46,6 +46,8 @@ final class ApplicationRedisClient {
             }
             beans.checkNoneElsewhere(
                     "spring.data.redis",
+                    // Spring Boot 3.5 creates this bean for Docker Compose even without Spring Data Redis.
+                    "org.springframework.boot.autoconfigure.data.redis.RedisConnectionDetails",
                     "org.redisson.api.RedissonClient",
                     "redis.clients.jedis.UnifiedJedis",
                     "redis.clients.jedis.util.Pool",

@@ -3,13 +3,16 @@ package io.distributedlock.autoconfigure;
 import io.distributedlock.redis.RedisLockBackend;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.data.redis.connection.NamedNode;
 import org.springframework.data.redis.connection.RedisClusterConfiguration;
 import org.springframework.data.redis.connection.RedisConfiguration.WithAuthentication;
 import org.springframework.data.redis.connection.RedisNode;
@@ -21,6 +24,8 @@ import org.springframework.data.redis.connection.jedis.JedisClientConfiguration;
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /** Connects locks to the Redis of the application's connection factory. */
 final class ConnectionFactoryAdapter {
@@ -101,7 +106,7 @@ final class ConnectionFactoryAdapter {
     static List<RedisURI> uris(JedisConnectionFactory factory, RedisClusterConfiguration configuration) {
         List<RedisURI> servers = new ArrayList<>();
         for (RedisNode node : configuration.getClusterNodes()) {
-            RedisURI.Builder builder = RedisURI.Builder.redis(String.valueOf(node.getHost()), node.getPortOr(6379));
+            RedisURI.Builder builder = at(node, 6379);
             authenticate(builder, configuration);
             servers.add(builder.withSsl(usesTls(factory)).build());
         }
@@ -111,8 +116,7 @@ final class ConnectionFactoryAdapter {
     /** Fails for settings that were made by code or certificates: they cannot be copied to another client. */
     private static boolean usesTls(JedisConnectionFactory factory) {
         JedisClientConfiguration client = factory.getClientConfiguration();
-        boolean hasCode = client.getClientConfigCustomizer().isPresent()
-                || client.getClientCustomizer().isPresent();
+        boolean hasCode = hasCustomizer(client);
         if (hasCode || (factory.isUseSsl() && hasTlsSettings(client))) {
             throw new InvalidLockConfigurationException(
                     "The application's Jedis client has %s, which cannot be copied to the Lettuce client of the locks"
@@ -133,6 +137,19 @@ final class ConnectionFactoryAdapter {
                         .isPresent();
     }
 
+    /** Spring Data Redis 4.1 renamed the getter of the first customizer, and added a second one. */
+    @SuppressWarnings("deprecation")
+    private static boolean hasCustomizer(JedisClientConfiguration client) {
+        Method second = ClassUtils.getMethodIfAvailable(JedisClientConfiguration.class, "getClientCustomizer");
+        return client.getCustomizer().isPresent()
+                || (second != null && !Optional.empty().equals(ReflectionUtils.invokeMethod(second, client)));
+    }
+
+    private static RedisURI.Builder at(RedisNode node, int defaultPort) {
+        return RedisURI.Builder.redis(
+                String.valueOf(node.getHost()), Objects.requireNonNullElse(node.getPort(), defaultPort));
+    }
+
     private static RedisURI.Builder standalone(@Nullable RedisStandaloneConfiguration configuration) {
         RedisStandaloneConfiguration standalone =
                 configuration == null ? new RedisStandaloneConfiguration() : configuration;
@@ -142,11 +159,10 @@ final class ConnectionFactoryAdapter {
     }
 
     private static RedisURI.Builder sentinel(RedisSentinelConfiguration configuration) {
-        RedisURI.Builder builder = RedisURI.builder()
-                .withSentinelMasterId(
-                        String.valueOf(configuration.getRequiredMaster().getName()));
+        NamedNode master = Objects.requireNonNull(configuration.getMaster(), "The Sentinel master has no name");
+        RedisURI.Builder builder = RedisURI.builder().withSentinelMasterId(String.valueOf(master.getName()));
         for (RedisNode node : configuration.getSentinels()) {
-            RedisURI.Builder sentinel = RedisURI.Builder.redis(String.valueOf(node.getHost()), node.getPortOr(26379));
+            RedisURI.Builder sentinel = at(node, 26379);
             authenticate(sentinel, configuration.getSentinelUsername(), configuration.getSentinelPassword());
             builder.withSentinel(sentinel.build());
         }

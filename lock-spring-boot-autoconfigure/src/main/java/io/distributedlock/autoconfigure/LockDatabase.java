@@ -1,12 +1,10 @@
 package io.distributedlock.autoconfigure;
 
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.boot.jdbc.DataSourceBuilder;
-import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 
 /**
@@ -24,7 +22,7 @@ record LockDatabase(String setting, DataSource connections) {
             "define a DataSource for the locks, with @LockClient and @Bean(defaultCandidate = false)";
 
     /** @param details where the {@code DataSource} connects to, if it does not say so itself */
-    static LockDatabase find(LockClientResolver clients, ObjectProvider<JdbcConnectionDetails> details) {
+    static LockDatabase find(LockClientResolver clients, Supplier<Optional<DataSource>> details) {
         Optional<String> marked = clients.findMarked(DataSource.class);
         if (marked.isPresent()) {
             DataSource own = (DataSource) clients.get(marked.get());
@@ -47,7 +45,7 @@ record LockDatabase(String setting, DataSource connections) {
                         : "the DataSource '" + name + "'",
                 Optional.<DataSource>of(beside)
                         .filter(known -> beside.hasAddress())
-                        .or(() -> Optional.ofNullable(details.getIfUnique()).map(address -> at(address, beside)))
+                        .or(() -> details.get().map(direct -> withTls(direct, beside)))
                         .orElseThrow(() -> new InvalidLockConfigurationException(
                                 "The locks need connections of their own, but the bean '%s' (%s) does not say where its database is"
                                         .formatted(name, pool.getClass().getSimpleName()),
@@ -78,15 +76,10 @@ record LockDatabase(String setting, DataSource connections) {
                                 + OWN);
     }
 
-    private static DataSource at(JdbcConnectionDetails details, BesidePool application) {
-        SimpleDriverDataSource direct = DataSourceBuilder.create()
-                .type(SimpleDriverDataSource.class)
-                .url(details.getJdbcUrl())
-                .driverClassName(details.getDriverClassName())
-                .username(details.getUsername())
-                .password(details.getPassword())
-                .build();
-        direct.setConnectionProperties(application.tlsSettingsFor(details.getJdbcUrl()));
+    private static DataSource withTls(DataSource direct, BesidePool application) {
+        if (direct instanceof SimpleDriverDataSource plain && plain.getUrl() != null) {
+            plain.setConnectionProperties(application.tlsSettingsFor(plain.getUrl()));
+        }
         return direct;
     }
 }

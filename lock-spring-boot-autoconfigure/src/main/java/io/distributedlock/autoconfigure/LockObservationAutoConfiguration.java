@@ -26,7 +26,10 @@ import org.springframework.util.function.SingletonSupplier;
 /** Spans for waiting and holding, in applications with Micrometer Tracing. */
 @AutoConfiguration(
         after = LockAutoConfiguration.class,
-        afterName = "org.springframework.boot.micrometer.tracing.autoconfigure.MicrometerTracingAutoConfiguration")
+        afterName = {
+            "org.springframework.boot.actuate.autoconfigure.tracing.MicrometerTracingAutoConfiguration",
+            "org.springframework.boot.micrometer.tracing.autoconfigure.MicrometerTracingAutoConfiguration"
+        })
 @ConditionalOnClass({Tracer.class, ObservationRegistry.class})
 @ConditionalOnBean({LockManager.class, ObservationRegistry.class, Tracer.class})
 public final class LockObservationAutoConfiguration {

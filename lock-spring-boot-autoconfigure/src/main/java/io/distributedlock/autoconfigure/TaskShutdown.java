@@ -47,11 +47,17 @@ final class TaskShutdown implements SmartInitializingSingleton {
     /** Unless it is set, tasks on virtual threads get the time that Spring gives to others. */
     static Duration timeout(Environment environment, LockProperties properties) {
         Binder binder = Binder.get(environment);
-        return !Threading.VIRTUAL.isActive(environment)
+        return !usesVirtualThreads(environment)
                         || binder.bind("lock.shutdown-timeout", String.class).isBound()
                 ? properties.shutdownTimeout()
                 : binder.bind("spring.lifecycle.timeout-per-shutdown-phase", Duration.class)
                         .orElse(SHUTDOWN_PHASE);
+    }
+
+    /** The rule of Spring Boot's {@code Threading}, whose package differs between 3.5 and 4. */
+    private static boolean usesVirtualThreads(Environment environment) {
+        return environment.getProperty("spring.threads.virtual.enabled", Boolean.class, false)
+                && Runtime.version().feature() >= 21;
     }
 
     /** Warns if tasks can lose their locks. */
@@ -66,7 +72,7 @@ final class TaskShutdown implements SmartInitializingSingleton {
                 warn(
                         key,
                         binder.bind(key + "-period", Duration.class).orElse(Duration.ZERO),
-                        Threading.VIRTUAL.isActive(environment)
+                        usesVirtualThreads(environment)
                                 ? ""
                                 : ", or remove %s: the shutdown then waits for running tasks first".formatted(key));
             }

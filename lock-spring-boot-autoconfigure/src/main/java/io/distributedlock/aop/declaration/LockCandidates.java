@@ -15,6 +15,7 @@ import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.core.type.AnnotationMetadata;
+import org.springframework.core.type.classreading.CachingMetadataReaderFactory;
 import org.springframework.core.type.classreading.MetadataReaderFactory;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -52,7 +53,7 @@ final class LockCandidates {
                 ReflectionUtils.doWithMethods(type, candidates::add, ReflectionUtils.USER_DECLARED_METHODS);
             }
         } catch (IllegalStateException | LinkageError e) {
-            if (hasLock(userClass.getName(), MetadataReaderFactory.create(userClass.getClassLoader()))) {
+            if (hasLock(userClass.getName(), new CachingMetadataReaderFactory(userClass.getClassLoader()))) {
                 throw new InvalidLockException(
                         userClass.getName(),
                         "the JVM cannot load its methods: " + NestedExceptionUtils.getMostSpecificCause(e),

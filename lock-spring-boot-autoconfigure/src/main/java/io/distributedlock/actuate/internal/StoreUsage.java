@@ -1,4 +1,4 @@
-package io.distributedlock.autoconfigure;
+package io.distributedlock.actuate.internal;
 
 import io.distributedlock.LeaseInfo;
 import io.distributedlock.LockException;
@@ -12,18 +12,18 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /** Whether the application uses its lock store: it configured one, or it has requested a lock. */
-final class StoreUsage implements LockListener {
+public final class StoreUsage implements LockListener {
 
     private final ConfigurableListableBeanFactory beans;
     private final Binder binder;
     private volatile boolean requested;
 
-    StoreUsage(ConfigurableListableBeanFactory beans, Environment environment) {
+    public StoreUsage(ConfigurableListableBeanFactory beans, Environment environment) {
         this.beans = beans;
         this.binder = Binder.get(environment);
     }
 
-    boolean isUsed() {
+    public boolean isUsed() {
         return requested || isConfigured();
     }
 

@@ -1,0 +1,100 @@
+package io.distributedlock.actuate.internal;
+
+import io.distributedlock.spi.BackendStatus;
+import io.distributedlock.spi.LockBackend;
+import io.distributedlock.spi.support.Causes;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The health check of one lock store. */
+public final class StoreHealth {
+
+    /** How long a check waits for the store, and for each fence. */
+    public static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    /** What Spring Boot logs with the exception of a failed check. */
+    public static final String FAILED = "Lock health check failed";
+
+    private final LockBackend backend;
+    private final BooleanSupplier isUsed;
+    private final Supplier<List<String>> fenceProblems;
+    private final List<String> configuration;
+
+    public StoreHealth(
+            LockBackend backend,
+            BooleanSupplier isUsed,
+            Supplier<List<String>> fenceProblems,
+            List<String> configuration) {
+        this.backend = backend;
+        this.isUsed = isUsed;
+        this.fenceProblems = fenceProblems;
+        this.configuration = List.copyOf(configuration);
+    }
+
+    /** Checks the store and the fences now. */
+    public HealthReport check() {
+        Map<String, Object> details = new LinkedHashMap<>();
+        details.put("backend", backend.description());
+        String status = HealthReport.UP;
+        Exception failure = null;
+        try {
+            report(status(), details);
+        } catch (Exception e) {
+            failure = e;
+            status = HealthReport.DOWN;
+            details.put("error", e.getClass().getName() + ": " + Causes.explain(e, backend));
+            if (!isUsed.getAsBoolean()) {
+                status = HealthReport.UNKNOWN;
+                details.put("reason", "no lock has been requested yet, and lock.backend is not set");
+            }
+        }
+        List<String> problems = fenceProblems.get();
+        if (!problems.isEmpty()) {
+            status = HealthReport.DOWN;
+            details.put("fence", problems);
+        }
+        return new HealthReport(status, details, failure);
+    }
+
+    private BackendStatus status() throws Exception {
+        try {
+            return backend.check().get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            throw new TimeoutException("no reply within " + TIMEOUT.toMillis() + " ms");
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof Exception cause ? cause : e;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw e;
+        }
+    }
+
+    private void report(BackendStatus status, Map<String, Object> details) {
+        details.put("roundTripMillis", millis(status.roundTrip()));
+        if (status.clockDifference() != null) {
+            details.put("clockDifferenceMillis", millis(status.clockDifference()));
+        }
+        details.put("deadHolderForgottenAfter", forgetting(status.deadHolderForgottenAfter()));
+        details.put(
+                "findings",
+                Stream.concat(status.findings().stream(), configuration.stream())
+                        .toList());
+    }
+
+    private static double millis(Duration duration) {
+        return TimeUnit.NANOSECONDS.toMicros(duration.toNanos()) / 1_000.0;
+    }
+
+    private static Object forgetting(@Nullable Duration sameForAllLocks) {
+        return sameForAllLocks == null ? "the lease time of each lock" : sameForAllLocks;
+    }
+}

@@ -1,0 +1,38 @@
+package io.distributedlock.internal.boot;
+
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.core.io.support.SpringFactoriesLoader;
+
+/**
+ * Reads Spring Boot's connection details, whose types and properties have other names in 3.5 than in 4. Each method needs
+ * only the classes of its own store.
+ */
+public interface BootConnections {
+
+    /** Returns the reader for the running version. That for 3.5 is named in the {@code spring.factories} of its module. */
+    static BootConnections current() {
+        BootVersion version = BootVersion.current();
+        if (!version.isBefore(4, 0)) {
+            return new Boot4Connections();
+        }
+        return SpringFactoriesLoader.loadFactories(BootConnections.class, BootConnections.class.getClassLoader())
+                .stream()
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException(
+                        "Distributed locks on Spring Boot %s need the dependency io.distributedlock:lock-spring-boot3."
+                                .formatted(version.text())));
+    }
+
+    /** Returns unpooled connections to the database of the {@code JdbcConnectionDetails} bean, if there is exactly one. */
+    @Nullable
+    DataSource database(BeanFactory beans);
+
+    /** Returns the database in the {@code MongoConnectionDetails} bean, if there is exactly one and it names any. */
+    @Nullable
+    String mongoDatabase(BeanFactory beans);
+
+    /** Returns the prefix of the properties that configure the MongoDB client. */
+    String mongoPrefix();
+}

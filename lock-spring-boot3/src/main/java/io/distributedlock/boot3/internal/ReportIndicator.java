@@ -1,0 +1,28 @@
+package io.distributedlock.boot3.internal;
+
+import io.distributedlock.actuate.internal.HealthReport;
+import io.distributedlock.actuate.internal.StoreHealth;
+import java.util.function.Supplier;
+import org.springframework.boot.actuate.health.AbstractHealthIndicator;
+import org.springframework.boot.actuate.health.Health;
+
+/** Shows a {@link HealthReport} as a health component of Spring Boot 3.5. */
+final class ReportIndicator extends AbstractHealthIndicator {
+
+    private final Supplier<HealthReport> check;
+
+    ReportIndicator(Supplier<HealthReport> check) {
+        super(StoreHealth.FAILED);
+        this.check = check;
+    }
+
+    @Override
+    protected void doHealthCheck(Health.Builder health) {
+        HealthReport report = check.get();
+        health.status(report.status()).withDetails(report.details());
+        if (report.failure() != null) {
+            // The report's text for "error" replaces the one that the builder derives from the exception.
+            health.withException(report.failure()).withDetails(report.details());
+        }
+    }
+}
