@@ -1,6 +1,7 @@
 package io.distributedlock.autoconfigure;
 
 import io.distributedlock.internal.boot.BootConnections;
+import java.util.List;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -23,6 +24,28 @@ final class BootMongoProperties {
     static String database(BeanFactory beans, Environment environment) {
         String inUri = BootConnections.current().mongoDatabase(beans);
         return environment.getProperty(key("database"), inUri == null ? DEFAULT_DATABASE : inUri);
+    }
+
+    /**
+     * Fails if Spring Boot 3.5 has created its client for the default address, because the address is set under the keys of
+     * Boot 4. Each instance would lock in its own MongoDB.
+     *
+     * @param client the name of the client bean of the locks
+     */
+    static void checkAddress(String client, BeanFactory beans, Environment environment) {
+        // Boot's bean for the properties has this name. Other connection details replace it.
+        boolean fromProperties = client.equals("mongo") && beans.containsBean("mongoConnectionDetails");
+        if (!fromProperties || environment.containsProperty(key("uri")) || environment.containsProperty(key("host"))) {
+            return;
+        }
+        for (String name : List.of("uri", "host")) {
+            if (environment.containsProperty("spring.mongodb." + name)) {
+                throw new InvalidLockConfigurationException(
+                        "spring.mongodb.%s is set, but Spring Boot 3.5 does not read it, so locks would go to localhost"
+                                .formatted(name),
+                        "Set %s instead".formatted(key(name)));
+            }
+        }
     }
 
     /** Matches if Spring Boot's support for MongoDB is on the classpath. */

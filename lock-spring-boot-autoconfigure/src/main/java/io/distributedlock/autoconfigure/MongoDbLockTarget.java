@@ -44,6 +44,7 @@ record MongoDbLockTarget(MongoClient client, String database, String setting) {
         Optional<String> client = resolver.find(MongoClient.class);
         if (client.isPresent()) {
             String name = client.get();
+            BootMongoProperties.checkAddress(name, beans, environment);
             return new MongoDbLockTarget(
                     beans.getBean(name, MongoClient.class),
                     Objects.requireNonNullElseGet(database, bootDatabase),

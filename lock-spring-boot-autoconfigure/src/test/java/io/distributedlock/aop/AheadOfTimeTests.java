@@ -48,6 +48,7 @@ import org.springframework.aot.generate.GeneratedFiles.Kind;
 import org.springframework.aot.generate.InMemoryGeneratedFiles;
 import org.springframework.aot.generate.NameGenerator;
 import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.TypeReference;
 import org.springframework.aot.hint.predicate.ReflectionHintsPredicates;
 import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
 import org.springframework.aot.test.generate.CompilerFiles;
@@ -280,6 +281,10 @@ class AheadOfTimeTests {
         RuntimeHints hints = process(new InMemoryGeneratedFiles(), "memory", Shop.class, Counter.class, Job.class);
         ReflectionHintsPredicates reflection = RuntimeHintsPredicates.reflection();
 
+        assertThat(hints.reflection()
+                        .getTypeHint(TypeReference.of("io.distributedlock.autoconfigure.LockClientResolver$Marks"))
+                        .fields())
+                .hasSize(2);
         assertThat(reflection.onMethodInvocation(Shop.class, "ship")).accepts(hints);
         assertThat(reflection.onMethodInvocation(Department.class, "busy")).accepts(hints);
         assertThat(reflection.onMethodInvocation(Counter.class, "count")).accepts(hints);
