@@ -69,7 +69,9 @@ public final class ReactiveLockExceptionHandler {
         }
         // That writer takes the status from the exception, but not always the headers.
         HttpHeaders headers = exchange.getResponse().getHeaders();
-        exchange.getResponse().beforeCommit(() -> Mono.fromRunnable(() -> headers.putAll(unavailable.getHeaders())));
+        // Not putAll, whose signature differs between Spring 6 and 7.
+        Runnable copy = () -> unavailable.getHeaders().forEach(headers::put);
+        exchange.getResponse().beforeCommit(() -> Mono.fromRunnable(copy));
         return Mono.error(unavailable);
     }
 }

@@ -29,7 +29,11 @@ public final class ReactiveTokenResolver implements HandlerMethodArgumentResolve
     @Override
     public Mono<Object> resolveArgument(MethodParameter parameter, BindingContext context, ServerWebExchange exchange) {
         return Mono.fromSupplier(() -> {
-            List<String> all = exchange.getRequest().getHeaders().getOrEmpty(FencingTokenHeader.NAME);
+            // Not get or getOrEmpty, whose signatures differ between Spring 6 and 7.
+            List<String> all = exchange.getRequest().getHeaders().headerSet().stream()
+                    .filter(header -> header.getKey().equalsIgnoreCase(FencingTokenHeader.NAME))
+                    .flatMap(header -> header.getValue().stream())
+                    .toList();
             return TokenParameter.isOne(parameter)
                     ? FencingTokenHeader.parseOne(all, epoch)
                     : FencingTokenHeader.parseAll(all, epoch);
