@@ -33,9 +33,7 @@ final class BootMongoProperties {
      * @param client the name of the client bean of the locks
      */
     static void checkAddress(String client, BeanFactory beans, Environment environment) {
-        // Boot's bean for the properties has this name. Other connection details replace it.
-        boolean fromProperties = client.equals("mongo") && beans.containsBean("mongoConnectionDetails");
-        if (!fromProperties || environment.containsProperty(key("uri")) || environment.containsProperty(key("host"))) {
+        if (!client.equals("mongo") || !hasDefaultAddress(beans, environment)) {
             return;
         }
         for (String name : List.of("uri", "host")) {
@@ -46,6 +44,15 @@ final class BootMongoProperties {
                         "Set %s instead".formatted(key(name)));
             }
         }
+    }
+
+    /** Whether nothing has told Spring Boot where its client connects to. */
+    static boolean hasDefaultAddress(BeanFactory beans, Environment environment) {
+        // Boot's bean for the properties has this name. Other connection details replace it.
+        return beans.containsBean("mongoConnectionDetails")
+                && !environment.containsProperty(key("uri"))
+                && !environment.containsProperty(key("host"))
+                && !environment.containsProperty(key("port"));
     }
 
     /** Matches if Spring Boot's support for MongoDB is on the classpath. */

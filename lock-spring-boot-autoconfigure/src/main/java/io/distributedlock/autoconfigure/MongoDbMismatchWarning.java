@@ -1,6 +1,7 @@
 package io.distributedlock.autoconfigure;
 
 import com.mongodb.client.MongoClient;
+import io.distributedlock.internal.boot.BootVersion;
 import io.distributedlock.internal.client.SpringDataMongo;
 import io.distributedlock.internal.client.SpringDataMongo.Connection;
 import java.util.ArrayList;
@@ -58,6 +59,7 @@ final class MongoDbMismatchWarning implements SmartInitializingSingleton {
                 .map(users -> users.get(0))
                 .findFirst();
         if (otherClient.isPresent() && !isClientMarked()) {
+            refuseDefaultAddressOnBoot3(otherClient.get());
             log.warn(
                     "Locks connect to {} as configured by {}, but the bean '{}' has another client, whose address, TLS"
                             + " settings and credentials do not apply to them. {} (now '{}'; the bean uses '{}'). {}",
@@ -73,6 +75,18 @@ final class MongoDbMismatchWarning implements SmartInitializingSingleton {
                     .filter(users -> users.stream().noneMatch(this::sharesDatabase))
                     .findFirst()
                     .ifPresent(users -> warnOfDatabase(users.get(0)));
+        }
+    }
+
+    /** On Spring Boot 4 such an application has always started, and must go on sharing its locks with earlier versions. */
+    private void refuseDefaultAddressOnBoot3(User user) {
+        if (BootVersion.current().isBefore(4, 0)
+                && locks.client().equals(beans.getSingleton(MongoDbLockTarget.BOOT_CLIENT))
+                && BootMongoProperties.hasDefaultAddress(beans, environment)) {
+            throw new InvalidLockConfigurationException(
+                    "Locks would go to MongoDB on localhost, but the bean '%s' has another client"
+                            .formatted(user.bean()),
+                    MongoDbLockTarget.DECLARE_A_CLIENT);
         }
     }
 

@@ -50,8 +50,32 @@ import org.springframework.web.util.UriUtils;
 abstract class ExactNameContract {
 
     static final List<String> NAMES = List.of(
-            "a", "a/b", "a,b", "a ", " a", "a;b", "a/", "/a", "a//b", "a b", "a+b", "a&b", "a=b", "a?b", "a#b", "a\\b",
-            "a%2Fb", "100%", "..", "a/../b", "/", ",", "s3://bucket/a", "s3:/bucket/a", "größe", "[a]");
+            "a",
+            "a/b",
+            "a,b",
+            "a ",
+            " a",
+            "a;b",
+            "a/",
+            "/a",
+            "a//b",
+            "a b",
+            "a+b",
+            "a&b",
+            "a=b",
+            "a?b",
+            "a#b",
+            "a\\b",
+            "a%2Fb",
+            "100%",
+            "..",
+            "a/../b",
+            "/",
+            ",",
+            "s3://bucket/a",
+            "s3:/bucket/a",
+            "größe",
+            "[a]");
 
     private static final HttpClient http = HttpClient.newHttpClient();
 
@@ -68,9 +92,8 @@ abstract class ExactNameContract {
 
     @BeforeEach
     void holdAll() {
-        leases = NAMES.stream()
-                .map(name -> Locking.anotherHolderOf(name, locks))
-                .toList();
+        leases =
+                NAMES.stream().map(name -> Locking.anotherHolderOf(name, locks)).toList();
     }
 
     @AfterEach
@@ -104,8 +127,16 @@ abstract class ExactNameContract {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "/s3://bucket/a", "/a;b", "/a/", "//a", "/a//b", "/;b/a", "/a?name=b",
-                "/actuator/locks?name=a", "?name=a&name=b", "?name=a&b",
+                "/s3://bucket/a",
+                "/a;b",
+                "/a/",
+                "//a",
+                "/a//b",
+                "/;b/a",
+                "/a?name=b",
+                "/actuator/locks?name=a",
+                "?name=a&name=b",
+                "?name=a&b",
                 "?name=a+b"
             })
     void ambiguousRequestIsRefusedWithTheFix(String request) throws Exception {

@@ -1,7 +1,5 @@
 package io.distributedlock.autoconfigure;
 
-import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mysql.cj.jdbc.MysqlDataSource;
@@ -12,6 +10,7 @@ import io.distributedlock.LockRequest;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -30,6 +29,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.datasource.AbstractDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
 /** What the driver receives when the locks connect: the same login and TLS settings as from the pool. */
 @ExtendWith(OutputCaptureExtension.class)

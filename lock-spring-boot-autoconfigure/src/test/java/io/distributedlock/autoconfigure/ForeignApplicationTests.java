@@ -25,7 +25,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 class ForeignApplicationTests {
 
     private static final String OURS =
-            "io\\.distributedlock\\.autoconfigure\\.(?!app).*|distributedLock.*|lockHealthContributor|lock-io\\.distributedlock.*";
+            "io\\.distributedlock\\.autoconfigure\\.(?!app).*|distributedLock.*|lockHealthContributor|lock(\\.limits)?-io\\.distributedlock.*";
 
     /** The class of each bean, by name, and whether it is a proxy. */
     private static Map<String, String> beans(String... properties) {

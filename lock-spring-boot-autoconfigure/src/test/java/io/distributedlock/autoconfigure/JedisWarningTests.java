@@ -46,7 +46,9 @@ class JedisWarningTests {
 
     @Test
     void warningPrecedesTheFailureOfABeanThatNeedsJedis(CapturedOutput output) {
-        application.withBean(NeedsJedis.class).run(context -> assertThat(context).hasFailed());
+        application
+                .withBean(NeedsJedis.class)
+                .run(context -> assertThat(context).hasFailed());
         assertThat(output).contains(FIX);
     }
 

@@ -2,7 +2,6 @@ package io.distributedlock.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-
 import io.distributedlock.Lease;
 import io.distributedlock.LockManager;
 import io.distributedlock.LockRequest;

@@ -77,13 +77,12 @@ abstract class LockTableContract {
 
     @Test
     void columnThatMergesNamesIsDetected() throws SQLException {
-        List<String> types =
-                switch (one.dialect()) {
-                    case H2 -> List.of("varchar_ignorecase(700)");
-                    case POSTGRESQL -> List.of("char(700)");
-                    case MYSQL, MARIADB ->
-                        List.of("varchar(700) collate utf8mb4_general_ci", "varchar(700) collate utf8mb4_bin");
-                };
+        List<String> types = switch (one.dialect()) {
+            case H2 -> List.of("varchar_ignorecase(700)");
+            case POSTGRESQL -> List.of("char(700)");
+            case MYSQL, MARIADB ->
+                List.of("varchar(700) collate utf8mb4_general_ci", "varchar(700) collate utf8mb4_bin");
+        };
         for (String type : types) {
             database().execute("create table merging_lock (name " + type + ")");
             try {
