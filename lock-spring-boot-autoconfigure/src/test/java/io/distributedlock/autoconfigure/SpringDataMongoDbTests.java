@@ -11,6 +11,7 @@ import io.distributedlock.internal.client.SpringDataMongo;
 import io.distributedlock.spi.LockBackend;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ class SpringDataMongoDbTests {
         Socket socket = new Socket();
         reserved.add(socket);
         try {
-            socket.bind(new InetSocketAddress("127.0.0.1", 0));
+            socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
