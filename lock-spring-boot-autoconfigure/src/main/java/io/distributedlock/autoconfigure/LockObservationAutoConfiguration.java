@@ -27,6 +27,7 @@ import org.springframework.util.function.SingletonSupplier;
 @AutoConfiguration(
         after = LockAutoConfiguration.class,
         afterName = {
+            "org.springframework.boot.actuate.autoconfigure.observation.ObservationAutoConfiguration",
             "org.springframework.boot.actuate.autoconfigure.tracing.MicrometerTracingAutoConfiguration",
             "org.springframework.boot.micrometer.tracing.autoconfigure.MicrometerTracingAutoConfiguration"
         })
