@@ -30,6 +30,18 @@ expect_tests() { # JOURNAL PATTERN,...
   done
 }
 
+# The applications in .ci/smoke have only the published jars, so they write no journal.
+expect_smoke_tests() { # BOOT-VERSION CLASS,...
+  local class classes cases
+  IFS=, read -r -a classes <<< "$2"
+  does_without MongoDB || [[ ,$2, != *,StoreTests,* ]] || classes+=('StoreTests$MongoDb')
+  for class in "${classes[@]}"; do
+    cases=$(grep -h -A 1 -F "classname=\"smoke.$class\"" .ci/smoke/*/target/"$1"/surefire-reports/TEST-*.xml) &&
+      [[ $cases != *'<skipped'* ]] ||
+      fail "$class did not run with Spring Boot $1. If it was renamed, rename it in .ci/run, too." || return
+  done
+}
+
 expect_no_installed_server() { # JOURNAL
   if events SERVER "$1" | grep -v -E 'embedded|in this JVM' || events MISSING "$1" | grep .; then
     fail "The fast tests above need an installed server. Tag them 'stores'."

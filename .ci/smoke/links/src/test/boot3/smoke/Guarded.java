@@ -1,0 +1,17 @@
+package smoke;
+
+import java.util.Set;
+
+/** Classes that do not link against Spring Boot 3, and that a condition keeps from being used there. */
+final class Guarded {
+
+    static final Set<String> CLASSES = Set.of(
+            "io.distributedlock.actuate.LockHealthIndicator",
+            "io.distributedlock.autoconfigure.LeaderElectionAutoConfiguration$HealthConfiguration",
+            "io.distributedlock.autoconfigure.LockHealthContributorAutoConfiguration",
+            "io.distributedlock.autoconfigure.LockHealthContributorAutoConfiguration$SwitchedOff",
+            "io.distributedlock.autoconfigure.LockHealthContributorAutoConfiguration$SwitchedOn",
+            "io.distributedlock.internal.boot.Boot4Connections");
+
+    private Guarded() {}
+}
