@@ -19,6 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -41,6 +42,7 @@ import org.springframework.data.mongodb.core.SimpleReactiveMongoDatabaseFactory;
 
 /** Where locks go if the application configures Spring Data MongoDB in code. Nothing listens at these addresses. */
 @ExtendWith(OutputCaptureExtension.class)
+@Isolated("captures the output of the JVM")
 class SpringDataMongoDbTests {
 
     private static final List<Socket> reserved = new ArrayList<>();

@@ -26,6 +26,7 @@ import org.aspectj.lang.annotation.Aspect;
 import org.aspectj.lang.annotation.Before;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.MDC;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -40,6 +41,7 @@ import reactor.core.publisher.Mono;
 
 /** A takeover runs the whole task, on its own scheduler. */
 @ExtendWith(OutputCaptureExtension.class)
+@Isolated("captures the output of the JVM")
 class WholeTaskTests extends SpringJobFixture {
 
     @Aspect
