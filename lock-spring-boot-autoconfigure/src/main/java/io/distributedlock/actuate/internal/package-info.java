@@ -1,4 +1,4 @@
-/** How requests name a lock, and health checks without the types that differ between Spring Boot 3.5 and 4. Not API. */
+/** How HTTP and JMX requests name a lock. Not API. */
 @NullMarked
 package io.distributedlock.actuate.internal;
 

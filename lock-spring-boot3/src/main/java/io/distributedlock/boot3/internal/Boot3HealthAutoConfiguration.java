@@ -1,12 +1,12 @@
 package io.distributedlock.boot3.internal;
 
-import io.distributedlock.actuate.internal.ApplicationFindings;
-import io.distributedlock.actuate.internal.HealthReport;
-import io.distributedlock.actuate.internal.StoreHealth;
-import io.distributedlock.actuate.internal.StoreUsage;
 import io.distributedlock.autoconfigure.LeaderElectionAutoConfiguration;
 import io.distributedlock.autoconfigure.LockAutoConfiguration;
 import io.distributedlock.election.LeaderElection;
+import io.distributedlock.internal.health.ApplicationFindings;
+import io.distributedlock.internal.health.HealthReport;
+import io.distributedlock.internal.health.StoreHealth;
+import io.distributedlock.internal.health.StoreUsage;
 import io.distributedlock.spi.LockBackend;
 import java.util.List;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;

@@ -1,7 +1,7 @@
 package io.distributedlock.boot3.internal;
 
-import io.distributedlock.actuate.internal.HealthReport;
-import io.distributedlock.actuate.internal.StoreHealth;
+import io.distributedlock.internal.health.HealthReport;
+import io.distributedlock.internal.health.StoreHealth;
 import java.util.function.Supplier;
 import org.springframework.boot.actuate.health.AbstractHealthIndicator;
 import org.springframework.boot.actuate.health.Health;

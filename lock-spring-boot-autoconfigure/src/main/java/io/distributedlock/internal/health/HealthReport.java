@@ -1,4 +1,4 @@
-package io.distributedlock.actuate.internal;
+package io.distributedlock.internal.health;
 
 import io.distributedlock.election.LeaderElection;
 import java.util.Map;

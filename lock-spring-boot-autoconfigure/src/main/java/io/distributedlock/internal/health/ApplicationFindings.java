@@ -1,4 +1,4 @@
-package io.distributedlock.actuate.internal;
+package io.distributedlock.internal.health;
 
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,4 +1,4 @@
-package io.distributedlock.actuate.internal;
+package io.distributedlock.internal.health;
 
 import io.distributedlock.LeaseInfo;
 import io.distributedlock.LockException;
