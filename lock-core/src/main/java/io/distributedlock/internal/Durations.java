@@ -12,11 +12,11 @@ public final class Durations {
 
     /** Returns the exact value in the largest unit that divides it, such as {@code 365d}, {@code 90s} or {@code 1500ms}. */
     public static String format(Duration duration) {
-        long seconds = duration.getSeconds();
+        long seconds = duration.toSeconds();
         if (duration.isZero()) {
             return "0s";
         }
-        if (duration.getNano() == 0 || Math.abs(seconds) >= Long.MAX_VALUE / 1_000_000_000) { // too long for nanoseconds
+        if (duration.toNanosPart() == 0 || Math.abs(seconds) >= Long.MAX_VALUE / 1_000_000_000) { // too long for nanoseconds
             int unit = 0;
             while (seconds % SECONDS_PER_UNIT[unit] != 0) {
                 unit++;
@@ -30,8 +30,8 @@ public final class Durations {
     /** Formats a measured time: cut to milliseconds, and to seconds from ten seconds on. */
     public static String approximately(Duration duration) {
         return format(
-                duration.abs().getSeconds() >= 10
-                        ? Duration.ofSeconds(duration.getSeconds())
+                duration.abs().toSeconds() >= 10
+                        ? Duration.ofSeconds(duration.toSeconds())
                         : Duration.ofMillis(duration.toMillis()));
     }
 }
