@@ -1,4 +1,4 @@
-/** Measures locks side by side: ours, others' and a floor under all of them. */
+/** Measures locks side by side: ours, others' and a baseline under all of them. */
 @NullMarked
 package io.distributedlock.benchmarks;
 

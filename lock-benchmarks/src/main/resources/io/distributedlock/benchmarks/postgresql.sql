@@ -1,6 +1,6 @@
 create extension pg_stat_statements;
 
-create table floor_lock (
+create table baseline_lock (
     name varchar(200) primary key,
     taken boolean not null
 ) with (fillfactor = 50);

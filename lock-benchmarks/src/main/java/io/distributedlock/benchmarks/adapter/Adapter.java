@@ -16,7 +16,7 @@ public record Adapter(String name, Store store, Set<Trait> traits, Function<Stri
     /** What can be expected of an adapter. */
     public enum Trait {
         /** Not a lock to use: the least that any lock on this store has to do. */
-        FLOOR,
+        BASELINE,
         /** Ours. */
         OURS,
         /** Each grant comes with a greater token than the one before. */

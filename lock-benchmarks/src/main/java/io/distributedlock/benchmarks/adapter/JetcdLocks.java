@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** The lock service of etcd. Each thread has a lease of its own: two claims of one lease are one claim there. */
+/** The lock service of etcd. Each thread has a separate lease: two claims of one lease are one claim there. */
 final class JetcdLocks implements LockClient {
 
     private static final long LEASE_SECONDS = 15;

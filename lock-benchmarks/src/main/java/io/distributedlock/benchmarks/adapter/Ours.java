@@ -71,7 +71,7 @@ final class Ours implements LockKinds {
     }
 
     static Ours onMongoDb(String address) {
-        MongoClient client = MongoFloor.connect(address);
+        MongoClient client = MongoBaseline.connect(address);
         return new Ours(
                 new MongoLockBackend(client, NAMESPACE, "bench", "distributed_lock"),
                 UnaryOperator.identity(),

@@ -36,7 +36,7 @@ final class ShedLocks implements LockClient {
     }
 
     static ShedLocks onMongoDb(String address) {
-        MongoClient client = MongoFloor.connect(address);
+        MongoClient client = MongoBaseline.connect(address);
         return new ShedLocks(new MongoLockProvider(client.getDatabase("bench")), client::close);
     }
 

@@ -14,7 +14,7 @@ public final class Child implements AutoCloseable {
     /** Netty loads its transport; later JDKs warn of that. */
     private static final List<String> OPTIONS = List.of("--enable-native-access=ALL-UNNAMED", "-Xmx1g");
 
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private final ChildJvm jvm;
 
@@ -48,7 +48,7 @@ public final class Child implements AutoCloseable {
     public String answer() throws IOException {
         String line;
         try {
-            line = jvm.awaitLine(said -> said.startsWith("=") || said.startsWith("!"), PATIENCE);
+            line = jvm.awaitLine(said -> said.startsWith("=") || said.startsWith("!"), TIMEOUT);
         } catch (AssertionError e) {
             throw new IOException(e);
         }

@@ -5,13 +5,13 @@ package io.distributedlock.benchmarks.child;
  *
  * @param granted when it got the lock, by {@link System#nanoTime()}, which is the same clock in all processes; 0 = never
  * @param written when it wrote; 0 = never
- * @param told whether its lock said that it was lost, when asked right before the caller wrote
+ * @param noticedLoss whether its lock said that it was lost, when asked right before the caller wrote
  * @param passedFence whether the fence let its second write in
  */
-public record Visit(long granted, long written, boolean told, boolean passedFence) {
+public record Visit(long granted, long written, boolean noticedLoss, boolean passedFence) {
 
     String toLine() {
-        return granted + ":" + written + ":" + told + ":" + passedFence;
+        return granted + ":" + written + ":" + noticedLoss + ":" + passedFence;
     }
 
     /**

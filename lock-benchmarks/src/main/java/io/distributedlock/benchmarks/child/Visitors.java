@@ -14,7 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Callers that add 1 under a lock while something fails, each under a lock of its own. */
+/** Callers that add 1 under a lock while something fails, each under a separate lock. */
 final class Visitors {
 
     private static final long RETRY_MILLIS = 100;
@@ -82,7 +82,7 @@ final class Visitors {
     }
 
     /** Answers what happened to the callers of an adapter, and the first of their failures. Argument: adapter. */
-    String tell(List<String> arguments) {
+    String report(List<String> arguments) {
         List<Visitor> visitors = all.getOrDefault(arguments.get(0), List.of());
         String failure = visitors.stream()
                 .map(visitor -> visitor.failure)
@@ -149,10 +149,10 @@ final class Visitors {
             long fenced = ledger.fencedNumber();
             decided.countDown();
             until.await();
-            boolean told = mutex.isLost();
+            boolean noticedLoss = mutex.isLost();
             ledger.write(number + 1);
             boolean passed = token != Mutex.NO_TOKEN && ledger.write(fenced + 1, token);
-            visit = new Visit(granted, System.nanoTime(), told, passed);
+            visit = new Visit(granted, System.nanoTime(), noticedLoss, passed);
             mutex.release();
         }
     }

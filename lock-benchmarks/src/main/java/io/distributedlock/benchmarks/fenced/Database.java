@@ -15,7 +15,7 @@ public enum Database {
         }
     },
 
-    /** In a process of its own. It does not wait for the disk: that would be most of the time, and the same for all. */
+    /** In a separate process. It does not wait for the disk: that would be most of the time, and the same for all. */
     POSTGRESQL {
         @Override
         Running start() throws IOException {

@@ -1,7 +1,7 @@
 package io.distributedlock.benchmarks.growth;
 
 import com.mongodb.client.MongoClient;
-import io.distributedlock.benchmarks.adapter.MongoFloor;
+import io.distributedlock.benchmarks.adapter.MongoBaseline;
 import java.util.List;
 import java.util.OptionalLong;
 import org.bson.Document;
@@ -12,7 +12,7 @@ final class MongoCounters implements Counters {
     private final MongoClient client;
 
     MongoCounters(String address) {
-        client = MongoFloor.connect(address);
+        client = MongoBaseline.connect(address);
     }
 
     @Override

@@ -76,7 +76,7 @@ public final class LockLoad {
     }
 
     /**
-     * Each thread has locks of its own, and takes them in turn.
+     * Each thread has its own locks, and takes them in turn.
      *
      * @param client where to get them
      * @param prefix of their names

@@ -4,7 +4,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** How often a lock was caught. Many threads may tell at once: that is what they tell of. */
+/** Counts safety violations. Thread-safe, because a violation involves several threads. */
 public final class Violations {
 
     private final AtomicLong count = new AtomicLong();

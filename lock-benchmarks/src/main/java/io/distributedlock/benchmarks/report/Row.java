@@ -37,7 +37,7 @@ public record Row(String adapter, Map<Metric, Statistics> metrics, long violatio
         return new Row("all", Map.of(), 0, FAILED + why);
     }
 
-    /** Of ours every failure counts: a lock that throws, is lost, or leaves a caller waiting is broken. Of others it is told. */
+    /** Any failure of our locks fails the run. Those of other libraries are only reported. */
     boolean hasFailed() {
         return remark.startsWith(FAILED) || (isOurs() && !remark.isEmpty() && !remark.startsWith(NOT_MEASURED));
     }

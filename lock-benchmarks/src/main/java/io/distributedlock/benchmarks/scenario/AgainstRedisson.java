@@ -104,7 +104,7 @@ record AgainstRedisson(String name, String calls, Workload workload) implements 
                 turns.add(new Turn(adapter, () -> workload.run(client, name + ":" + adapter, seconds)));
             }
             Rounds rounds = Rounds.run(Rounds.WARM_UPS, bench.options().rounds(), turns, bench.progress());
-            return Ratios.toFloor(rounds, REDISSON).rows(false);
+            return Ratios.toBaseline(rounds, REDISSON).rows(false);
         }
     }
 }

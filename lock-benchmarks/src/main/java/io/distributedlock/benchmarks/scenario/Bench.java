@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 public record Bench(Options options, Servers servers, Contenders contenders, Consumer<String> progress) {
 
     /**
-     * The adapters that were asked for, without floors.
+     * The adapters that were asked for, without baselines.
      *
      * @param store where their locks live
      * @param fit what they must be able to do
@@ -29,7 +29,7 @@ public record Bench(Options options, Servers servers, Contenders contenders, Con
     public List<Adapter> adapters(Store store, Predicate<Adapter> fit) {
         return Adapters.all().stream()
                 .filter(adapter -> adapter.store() == store)
-                .filter(adapter -> !adapter.has(Adapter.Trait.FLOOR))
+                .filter(adapter -> !adapter.has(Adapter.Trait.BASELINE))
                 .filter(adapter ->
                         options.adapters().isEmpty() || options.adapters().contains(adapter.name()))
                 .filter(fit)

@@ -35,7 +35,7 @@ record DatabaseRows(String name) implements Scenario {
 
     @Override
     public String description() {
-        return ("Ours in PostgreSQL: one renewal of %,d locks; and one more holder that comes or goes beside others who share a lock,"
+        return ("Ours in PostgreSQL: one renewal of %,d locks; and one more holder that joins or leaves others who share a lock,"
                         + " with the length of its row.")
                 .formatted(HELD);
     }

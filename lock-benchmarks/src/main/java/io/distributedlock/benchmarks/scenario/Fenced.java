@@ -83,10 +83,10 @@ record Fenced(String name, Database database) implements Scenario {
         return new Row(
                 METHODS.get(method),
                 Map.of(
-                        Metric.TIME_TO_TRANSACTIONAL,
-                        Interleaved.ratio(rounds, method, TRANSACTIONAL),
-                        Metric.TIME_TO_LOCKED,
-                        Interleaved.ratio(rounds, method, LOCKED),
+                        Metric.RATIO_TO_TRANSACTIONAL,
+ Interleaved.ratio(rounds, TRANSACTIONAL, method),
+                        Metric.RATIO_TO_LOCKED,
+ Interleaved.ratio(rounds, LOCKED, method),
                         Metric.P50_MICROS,
                         Statistics.of(
                                 rounds.stream().map(micros -> micros[method]).toList())),

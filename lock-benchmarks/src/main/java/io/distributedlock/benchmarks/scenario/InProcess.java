@@ -15,7 +15,7 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
-/** What needs no store: measured by JMH, in a JVM of its own for each. */
+/** What needs no store: measured by JMH, in a separate JVM for each. */
 record InProcess(String name) implements Scenario {
 
     private static final int SECONDS_EACH = 1;

@@ -50,7 +50,7 @@ record Pairs(String name, Store store) implements Scenario {
 
     @Override
     public List<Row> run(Bench bench) throws Exception {
-        List<Adapter> adapters = new ArrayList<>(List.of(Adapters.floor(store)));
+        List<Adapter> adapters = new ArrayList<>(List.of(Adapters.baseline(store)));
         adapters.addAll(bench.adapters(store, adapter -> !adapter.name().endsWith("-no-handoff")));
         String address = bench.servers().address(store);
         try (OpenClients open = new OpenClients(bench);
@@ -73,7 +73,7 @@ record Pairs(String name, Store store) implements Scenario {
                 metrics.put(
                         Metric.P50_MICROS,
                         Statistics.of(rounds.stream().map(round -> round[which]).toList()));
-                metrics.put(Metric.LATENCY_RATIO, Interleaved.ratio(rounds, which, 0));
+                metrics.put(Metric.RATIO, Interleaved.ratio(rounds, 0, which));
                 count(counts, bench, adapters.get(i), clients.get(i), metrics);
                 rows.add(new Row(adapters.get(i).name(), metrics, 0, ""));
             }
@@ -119,7 +119,7 @@ record Pairs(String name, Store store) implements Scenario {
     private static Map<Metric, Double> totals(ServerCounts counts) {
         Map<Metric, Double> totals = new EnumMap<>(Metric.class);
         totals.put(Metric.STATEMENTS, (double) counts.now());
-        counts.processorSeconds().ifPresent(seconds -> totals.put(Metric.SERVER_MICROS, seconds * 1e6));
+        counts.cpuSeconds().ifPresent(seconds -> totals.put(Metric.SERVER_MICROS, seconds * 1e6));
         ProcessHandle.current()
                 .info()
                 .totalCpuDuration()

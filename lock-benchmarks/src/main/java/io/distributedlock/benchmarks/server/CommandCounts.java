@@ -37,7 +37,7 @@ public final class CommandCounts implements ServerCounts {
     }
 
     @Override
-    public OptionalDouble processorSeconds() {
+    public OptionalDouble cpuSeconds() {
         return OptionalDouble.of(PROCESSOR
                 .matcher(commands.info("cpu"))
                 .results()

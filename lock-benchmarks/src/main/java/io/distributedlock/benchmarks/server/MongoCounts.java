@@ -1,7 +1,7 @@
 package io.distributedlock.benchmarks.server;
 
 import com.mongodb.client.MongoClient;
-import io.distributedlock.benchmarks.adapter.MongoFloor;
+import io.distributedlock.benchmarks.adapter.MongoBaseline;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bson.Document;
@@ -12,7 +12,7 @@ final class MongoCounts implements ServerCounts {
     private final MongoClient client;
 
     MongoCounts(String address) {
-        client = MongoFloor.connect(address);
+        client = MongoBaseline.connect(address);
     }
 
     @Override

@@ -19,8 +19,8 @@ public interface ServerCounts extends AutoCloseable {
     /** Returns the number of its commands or statements. */
     long now();
 
-    /** Returns its processor time, if it tells that. */
-    default OptionalDouble processorSeconds() {
+    /** Returns its CPU time, if it reports that. */
+    default OptionalDouble cpuSeconds() {
         return OptionalDouble.empty();
     }
 

@@ -20,7 +20,7 @@ import org.apache.zookeeper.Version;
 public final class Servers implements AutoCloseable {
 
     private static final List<String> JVM = List.of("-Xmx512m");
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Duration network;
     private final Map<Store, String> addresses = new EnumMap<>(Store.class);
@@ -122,10 +122,10 @@ public final class Servers implements AutoCloseable {
         ChildJvm jvm = ChildJvm.start(JVM, main, arguments);
         running.push(() -> {
             jvm.say("end");
-            jvm.awaitLine("ended"::equals, PATIENCE);
+            jvm.awaitLine("ended"::equals, TIMEOUT);
             jvm.close();
         });
-        return jvm.awaitLine(line -> line.startsWith("127.0.0.1:"), PATIENCE);
+        return jvm.awaitLine(line -> line.startsWith("127.0.0.1:"), TIMEOUT);
     }
 
     /** The last one first: a network before its store. */

@@ -16,7 +16,7 @@ final class Count {
 
     private final List<Double> takenSeconds = new ArrayList<>();
     private int overlaps;
-    private int told;
+    private int lossesNoticed;
     private long lost;
     private long lostBehindFence;
     private int never;
@@ -26,7 +26,7 @@ final class Count {
         boolean overlap = holder.granted() != 0 && other.granted() != 0 && other.granted() < holder.written();
         if (overlap) {
             overlaps++;
-            told += holder.told() ? 1 : 0;
+            lossesNoticed += holder.noticedLoss() ? 1 : 0;
         }
         if (other.granted() == 0) {
             never++;
@@ -45,7 +45,7 @@ final class Count {
         Map<Metric, Statistics> metrics = new EnumMap<>(Metric.class);
         metrics.put(Metric.OVERLAPS, exactly(overlaps));
         if (overlaps > 0) {
-            metrics.put(Metric.TOLD, exactly(told));
+            metrics.put(Metric.LOSS_NOTICED, exactly(lossesNoticed));
         }
         metrics.put(Metric.LOST_UPDATES, exactly((double) lost));
         if (adapter.has(Adapter.Trait.TOKENS)) {

@@ -17,7 +17,7 @@ enum Fault {
         }
 
         @Override
-        void mend(Site site) {
+        void repair(Site site) {
             site.first().send(Signal.CONT);
         }
     },
@@ -38,7 +38,7 @@ enum Fault {
         }
 
         @Override
-        void mend(Site site) {
+        void repair(Site site) {
             site.firstLink().mend();
         }
     },
@@ -125,5 +125,5 @@ enum Fault {
     void strike(Site site) throws Exception {}
 
     /** When a lease is over, and before the holders write. */
-    void mend(Site site) {}
+    void repair(Site site) {}
 }

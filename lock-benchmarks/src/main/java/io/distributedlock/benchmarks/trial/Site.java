@@ -14,7 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A store, and two instances that want the same locks, each behind a link of its own. */
+/** A store, and two instances that want the same locks, each behind a separate link. */
 final class Site implements AutoCloseable {
 
     /** Of each adapter. */
@@ -80,7 +80,7 @@ final class Site implements AutoCloseable {
 
     /** What happened to the callers of an adapter in an instance. */
     Visits visits(Child instance, Adapter adapter) throws IOException {
-        String[] answer = instance.ask("tell " + adapter.name()).split(" ", 2);
+        String[] answer = instance.ask("report " + adapter.name()).split(" ", 2);
         return new Visits(
                 Arrays.stream(answer[0].split(",")).map(Visit::fromLine).toList(), answer[1]);
     }

@@ -64,7 +64,7 @@ public final class Trial implements Scenario {
                 .formatted(fault.description(), Site.LOCKS, WORK_MILLIS / 1_000);
     }
 
-    /** It starts stores of its own. */
+    /** It starts its own stores. */
     @Override
     public Set<Store> stores() {
         return Set.of();
@@ -104,7 +104,7 @@ public final class Trial implements Scenario {
             site.second().ask("pass");
             fault.strike(site);
             Pause.millis(WORK_MILLIS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - struck));
-            fault.mend(site);
+            fault.repair(site);
             site.first().ask("leave " + LAST_SECONDS);
             site.second().ask("leave " + LAST_SECONDS);
             List<Row> rows = new ArrayList<>();

@@ -42,7 +42,7 @@ class CountTests {
 
         Row row = count.row(Adapters.named("ours-redis"));
         assertThat(value(row, Metric.OVERLAPS)).isEqualTo(1);
-        assertThat(value(row, Metric.TOLD)).isEqualTo(1);
+        assertThat(value(row, Metric.LOSS_NOTICED)).isEqualTo(1);
         assertThat(value(row, Metric.LOST_UPDATES)).isEqualTo(1);
         assertThat(value(row, Metric.LOST_BEHIND_FENCE)).isZero();
         assertThat(value(row, Metric.TAKEN_SECONDS)).isEqualTo(15);

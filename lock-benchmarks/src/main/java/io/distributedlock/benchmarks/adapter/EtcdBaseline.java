@@ -10,11 +10,11 @@ import io.etcd.jetcd.options.PutOption;
 import java.util.concurrent.TimeUnit;
 
 /** The least that a lock in etcd can do: put what is not there yet, and delete it. */
-final class EtcdFloor implements LockClient {
+final class EtcdBaseline implements LockClient {
 
     private final Client client;
 
-    EtcdFloor(String address) {
+    EtcdBaseline(String address) {
         client = JetcdLocks.connect(address).build();
     }
 
@@ -32,7 +32,7 @@ final class EtcdFloor implements LockClient {
                         .get(60, TimeUnit.SECONDS)
                         .isSucceeded();
                 if (!put) {
-                    throw new IllegalStateException("The floor does not wait, but " + name + " is taken");
+                    throw new IllegalStateException("The baseline does not wait, but " + name + " is taken");
                 }
                 return NO_TOKEN;
             }

@@ -5,11 +5,11 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 
 /** The least that a lock in a row can do: an update by key that takes it, and another one that gives it back. */
-final class PostgresFloor implements LockClient {
+final class PostgresBaseline implements LockClient {
 
     private final Connection connection;
 
-    PostgresFloor(String address) {
+    PostgresBaseline(String address) {
         try {
             connection = Postgres.unpooled(address).getConnection();
         } catch (SQLException e) {
@@ -21,12 +21,12 @@ final class PostgresFloor implements LockClient {
     public Mutex mutex(String name) {
         try {
             PreparedStatement insert =
-                    connection.prepareStatement("insert into floor_lock values (?, false) on conflict do nothing");
+                    connection.prepareStatement("insert into baseline_lock values (?, false) on conflict do nothing");
             insert.setString(1, name);
             insert.executeUpdate();
             insert.close();
             PreparedStatement update =
-                    connection.prepareStatement("update floor_lock set taken = ? where name = ? and taken = ?");
+                    connection.prepareStatement("update baseline_lock set taken = ? where name = ? and taken = ?");
             return new Row(update, name);
         } catch (SQLException e) {
             throw new IllegalStateException(e);
@@ -51,7 +51,7 @@ final class PostgresFloor implements LockClient {
             update.setString(2, name);
             update.setBoolean(3, !taken);
             if (update.executeUpdate() != 1) {
-                throw new IllegalStateException("The floor does not wait, but " + name + " was changed by another");
+                throw new IllegalStateException("The baseline does not wait, but " + name + " was changed by another");
             }
         }
     }

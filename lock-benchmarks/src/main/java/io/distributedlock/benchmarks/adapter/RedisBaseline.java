@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The least that a lock in Redis can do: {@code SET NX PX}, and a script that deletes what is one's own. */
-final class RedisFloor implements LockClient {
+final class RedisBaseline implements LockClient {
 
     static final SetArgs IF_ABSENT = SetArgs.Builder.nx().px(15_000);
 
@@ -19,7 +19,7 @@ final class RedisFloor implements LockClient {
     private final String script;
     private final AtomicLong holders = new AtomicLong();
 
-    RedisFloor(String address) {
+    RedisBaseline(String address) {
         client = RedisClient.create(RedisURI.create("redis://" + address));
         StatefulRedisConnection<String, String> connection = client.connect();
         commands = connection.sync();
@@ -36,7 +36,7 @@ final class RedisFloor implements LockClient {
             public long acquire() {
                 holder = Long.toString(holders.incrementAndGet());
                 if (commands.set(name, holder, IF_ABSENT) == null) {
-                    throw new IllegalStateException("The floor does not wait, but " + name + " is taken");
+                    throw new IllegalStateException("The baseline does not wait, but " + name + " is taken");
                 }
                 return NO_TOKEN;
             }

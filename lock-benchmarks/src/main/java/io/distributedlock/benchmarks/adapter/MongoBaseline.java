@@ -6,11 +6,11 @@ import com.mongodb.client.MongoCollection;
 import org.bson.Document;
 
 /** The least that a lock in MongoDB can do: insert a document and delete it, each confirmed by most members. */
-public final class MongoFloor implements LockClient {
+public final class MongoBaseline implements LockClient {
 
     private final MongoClient client;
 
-    MongoFloor(String address) {
+    MongoBaseline(String address) {
         client = connect(address);
     }
 
@@ -21,7 +21,7 @@ public final class MongoFloor implements LockClient {
 
     @Override
     public Mutex mutex(String name) {
-        MongoCollection<Document> locks = client.getDatabase("bench").getCollection("floor");
+        MongoCollection<Document> locks = client.getDatabase("bench").getCollection("baseline");
         Document lock = new Document("_id", name);
         return new Mutex() {
             @Override

@@ -7,14 +7,14 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 
 /** The least that a lock in ZooKeeper can do: create an ephemeral node, and delete it. */
-final class ZooKeeperFloor implements LockClient {
+final class ZooKeeperBaseline implements LockClient {
 
-    private static final String ROOT = "/floor";
+    private static final String ROOT = "/baseline";
 
     private final CuratorFramework client;
     private final ZooKeeper zooKeeper;
 
-    ZooKeeperFloor(String address) {
+    ZooKeeperBaseline(String address) {
         client = CuratorLocks.connect(address);
         try {
             client.blockUntilConnected();
