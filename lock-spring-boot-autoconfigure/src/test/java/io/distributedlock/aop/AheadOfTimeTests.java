@@ -282,7 +282,7 @@ class AheadOfTimeTests {
         ReflectionHintsPredicates reflection = RuntimeHintsPredicates.reflection();
 
         assertThat(hints.reflection()
-                        .getTypeHint(TypeReference.of("io.distributedlock.autoconfigure.LockClientResolver$Marks"))
+                        .getTypeHint(TypeReference.of("io.distributedlock.internal.client.LockClientResolver$Marks"))
                         .fields())
                 .hasSize(2);
         assertThat(reflection.onMethodInvocation(Shop.class, "ship")).accepts(hints);

@@ -7,6 +7,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
 import io.distributedlock.LockManager;
 import io.distributedlock.LockRequest;
+import io.distributedlock.internal.client.UnpooledDataSource;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -189,7 +190,7 @@ class DatabaseLoginTests {
     private List<String> connectTwice(HikariDataSource pool) throws SQLException {
         pool.setJdbcUrl(url);
         pool.setDriverClassName(RecordingDriver.class.getName());
-        BesidePool beside = new BesidePool(pool);
+        UnpooledDataSource beside = new UnpooledDataSource(pool);
         assertThat(beside.hasAddress()).isTrue();
         beside.getConnection().close();
         beside.getConnection().close();

@@ -7,6 +7,7 @@ import com.mongodb.MongoClientSettings;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import io.distributedlock.annotation.LockClient;
+import io.distributedlock.internal.client.MongoDbLockTarget;
 import io.distributedlock.internal.client.SpringDataMongo;
 import io.distributedlock.spi.LockBackend;
 import java.io.IOException;

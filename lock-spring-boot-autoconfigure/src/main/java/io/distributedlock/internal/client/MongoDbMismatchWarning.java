@@ -1,0 +1,135 @@
+package io.distributedlock.internal.client;
+
+import com.mongodb.client.MongoClient;
+import io.distributedlock.internal.boot.BootVersion;
+import io.distributedlock.internal.client.SpringDataMongo.Connection;
+import io.distributedlock.internal.diagnostics.InvalidLockConfigurationException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.env.Environment;
+
+/**
+ * Warns if the locks use another client or database than Spring Data does, and nobody asked for that. Reads only beans
+ * that exist already, so it causes no dependency cycle.
+ */
+public final class MongoDbMismatchWarning implements SmartInitializingSingleton {
+
+    private static final Logger log = LoggerFactory.getLogger(MongoDbMismatchWarning.class);
+
+    /** The name of Spring Boot's bean, which has the same settings as its blocking client. */
+    private static final String BOOT_REACTIVE_CLIENT = "reactiveStreamsMongoClient";
+
+    private static final String MOVING = "Instances with locks in different places do not exclude each other: stop all"
+            + " instances before you move the locks";
+
+    private final MongoDbLockTarget locks;
+    private final boolean databaseIsSet;
+    private final ConfigurableListableBeanFactory beans;
+    private final Environment environment;
+
+    public MongoDbMismatchWarning(
+            MongoDbLockTarget locks,
+            boolean databaseIsSet,
+            ConfigurableListableBeanFactory beans,
+            Environment environment) {
+        this.locks = locks;
+        this.databaseIsSet = databaseIsSet;
+        this.beans = beans;
+        this.environment = environment;
+    }
+
+    private record User(String bean, Connection connection, boolean sharesSettings) {}
+
+    @Override
+    public void afterSingletonsInstantiated() {
+        // Spring Boot adds beans of the kind that the application has not configured, so each kind must match.
+        List<List<User>> kinds = Stream.of(SpringDataMongo.values())
+                .map(this::users)
+                .filter(users -> !users.isEmpty())
+                .toList();
+        Optional<User> otherClient = kinds.stream()
+                .filter(users -> users.stream().noneMatch(User::sharesSettings))
+                .map(users -> users.get(0))
+                .findFirst();
+        if (otherClient.isPresent() && !isClientMarked()) {
+            refuseDefaultAddressOnBoot3(otherClient.get());
+            log.warn(
+                    "Locks connect to {} as configured by {}, but the bean '{}' has another client, whose address, TLS"
+                            + " settings and credentials do not apply to them. {} (now '{}'; the bean uses '{}'). {}",
+                    locks.client().getClusterDescription().getClusterSettings().getHosts(),
+                    locks.setting(),
+                    otherClient.get().bean(),
+                    MongoDbLockTarget.DECLARE_A_CLIENT,
+                    locks.database(),
+                    otherClient.get().connection().database(),
+                    MOVING);
+        } else if (!databaseIsSet) {
+            kinds.stream()
+                    .filter(users -> users.stream().noneMatch(this::sharesDatabase))
+                    .findFirst()
+                    .ifPresent(users -> warnOfDatabase(users.get(0)));
+        }
+    }
+
+    /** On Spring Boot 4 such an application has always started, and must go on sharing its locks with earlier versions. */
+    private void refuseDefaultAddressOnBoot3(User user) {
+        if (BootVersion.current().isBefore(4, 0)
+                && locks.client().equals(beans.getSingleton(MongoDbLockTarget.BOOT_CLIENT))
+                && BootMongoProperties.hasDefaultAddress(beans, environment)) {
+            throw new InvalidLockConfigurationException(
+                    "Locks would go to MongoDB on localhost, but the bean '%s' has another client"
+                            .formatted(user.bean()),
+                    MongoDbLockTarget.DECLARE_A_CLIENT);
+        }
+    }
+
+    private void warnOfDatabase(User user) {
+        log.warn(
+                "Locks are kept in the MongoDB database '{}', but the bean '{}' uses '{}'. Set lock.mongodb.database={}"
+                        + " to move them there, or lock.mongodb.database={} to keep them. {}",
+                locks.database(),
+                user.bean(),
+                user.connection().database(),
+                user.connection().database(),
+                locks.database(),
+                MOVING);
+    }
+
+    private boolean sharesDatabase(User user) {
+        return user.connection().database().equals(locks.database());
+    }
+
+    private boolean isClientMarked() {
+        return new LockClientResolver(beans, environment, null)
+                .findMarked(MongoClient.class)
+                .isPresent();
+    }
+
+    /** The templates, else the factories: Spring Boot's factory may be unused next to a custom template. */
+    private List<User> users(SpringDataMongo kind) {
+        List<Class<?>> types = new ArrayList<>(kind.types(beans.getBeanClassLoader()));
+        Collections.reverse(types);
+        return types.stream()
+                .map(type -> Stream.of(beans.getBeanNamesForType(type, false, false))
+                        .filter(beans::containsSingleton)
+                        .flatMap(name -> kind.read(beans.getBean(name)).stream()
+                                .map(connection -> new User(name, connection, sharesSettings(connection.client()))))
+                        .toList())
+                .filter(users -> !users.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    private boolean sharesSettings(Object client) {
+        return client.equals(locks.client())
+                || (client.equals(beans.getSingleton(BOOT_REACTIVE_CLIENT))
+                        && locks.client().equals(beans.getSingleton(MongoDbLockTarget.BOOT_CLIENT)));
+    }
+}

@@ -1,0 +1,121 @@
+package io.distributedlock.internal.properties;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
+
+/**
+ * Finds properties whose text is not what it looks like in its file, such as {@code lock.namespace="shop"}: only YAML removes
+ * the quotes. Instances that read the text in two ways would hold the same lock at the same time. The text is used as it
+ * is, because the instances may all have it so.
+ */
+public final class SuspiciousValueCheck {
+
+    private static final String STRAY = "\"'`´＂＇„‚\\p{Pi}\\p{Pf}\\p{Z}\\p{Cf}\\p{Cntrl}";
+    private static final Pattern AROUND = Pattern.compile("^[%1$s]+|[%1$s]+$".formatted(STRAY));
+    private static final Pattern BETWEEN = Pattern.compile("[^%1$s].*[^%1$s]".formatted(STRAY), Pattern.DOTALL);
+
+    /** In a {@code .properties} file, a comment after a value is part of the value. */
+    private static final Pattern COMMENT = Pattern.compile("(\\s#|#\\s).*", Pattern.DOTALL);
+
+    /** Some languages and emojis need joiners. */
+    private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cf}&&[^\\u200C\\u200D]]");
+
+    private static final Pattern NO_BREAK_SPACE = Pattern.compile("[\\u00A0\\u2007\\u202F]");
+
+    /** What a log does not show, or shows as something else. */
+    private static final Pattern HIDDEN = Pattern.compile("^ | $|[^ -~\\p{L}\\p{N}]");
+
+    private static final Pattern NOT_ASCII = Pattern.compile("[^ -~]");
+
+    /** Their values may contain passwords. */
+    private static final Pattern URLS = Pattern.compile("lock\\..*\\.(urls?|endpoints)");
+
+    private final Binder binder;
+    private final List<String> findings = new ArrayList<>();
+
+    private SuspiciousValueCheck(Environment environment) {
+        this.binder = Binder.get(environment);
+    }
+
+    /** Returns a sentence for each property, with the fix. */
+    public static List<String> findings(Environment environment, PropertyKeys keys) {
+        SuspiciousValueCheck search = new SuspiciousValueCheck(environment);
+        keys.forEach(search::checkProperty);
+        if (!StringUtils.hasText(
+                search.binder.bind("lock.namespace", String.class).orElse(""))) {
+            search.check("spring.application.name");
+        }
+        return search.findings;
+    }
+
+    private void checkProperty(String key, Class<?> type) {
+        if (type == List.class) {
+            binder.bind(key, Bindable.listOf(String.class))
+                    .ifBound(values -> values.forEach(value -> check(key, value)));
+        } else if (type == String.class && !key.endsWith(".password")) {
+            check(key);
+        }
+    }
+
+    private void check(String key) {
+        binder.bind(key, String.class).ifBound(value -> check(key, value));
+    }
+
+    private void check(String key, String value) {
+        String meant = meant(value);
+        if (value.isBlank() || meant.equals(value)) {
+            return;
+        }
+        String read = escaped(HIDDEN, shown(key, value));
+        String write = escaped(decoded(value).equals(value) ? HIDDEN : NOT_ASCII, shown(key, meant));
+        String comment = COMMENT.matcher(value).find() ? " A comment needs a line of its own." : "";
+        findings.add(("%1$s=%2$s has quotes, spaces or other characters that count, although they may not be meant.%4$s"
+                        + " Instances that read %3$s may hold the same locks at the same time. To change it, stop all"
+                        + " instances and write %1$s=%3$s")
+                .formatted(key, read, write, comment));
+    }
+
+    private static String shown(String key, String value) {
+        return URLS.matcher(key).matches() ? BETWEEN.matcher(value).replaceAll("...") : value;
+    }
+
+    private static String meant(String value) {
+        String uncommented = COMMENT.matcher(decoded(value)).replaceFirst("");
+        String text = AROUND.matcher(Normalizer.normalize(uncommented, Normalizer.Form.NFC))
+                .replaceAll("");
+        return NO_BREAK_SPACE.matcher(INVISIBLE.matcher(text).replaceAll("")).replaceAll(" ");
+    }
+
+    /** Spring Boot reads {@code .properties} files as ISO 8859-1, but editors save them as UTF-8. */
+    private static String decoded(String value) {
+        if (value.chars().anyMatch(c -> c > 0xFF)) {
+            return value;
+        }
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(value.getBytes(StandardCharsets.ISO_8859_1)))
+                    .toString();
+        } catch (CharacterCodingException notUtf8) {
+            return value;
+        }
+    }
+
+    /** As in {@code .properties} files and Java. */
+    private static String escaped(Pattern characters, String text) {
+        return characters
+                .matcher(text)
+                .replaceAll(match ->
+                        match.group().chars().mapToObj("\\\\u%04X"::formatted).collect(Collectors.joining()));
+    }
+}

@@ -1,0 +1,23 @@
+package io.distributedlock.autoconfigure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.distributedlock.internal.client.ConnectionFailureHints;
+import io.lettuce.core.RedisConnectionException;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ConnectionFailureHintsTests {
+
+    /** On a busy machine, Lettuce may report a rejected login in these ways. */
+    @ParameterizedTest
+    @ValueSource(strings = {"Connection closed prematurely", "the server closed the connection at once"})
+    void connectionThatIsClosedDuringTheHandshakeMayBeARejectedLogin(String reason) {
+        Exception failure = new RedisConnectionException("Unable to connect to redis:6379: " + reason);
+
+        assertThat(new ConnectionFailureHints("lock.redis.url").remedy(failure))
+                .contains("password")
+                .endsWith("lock.redis.url")
+                .doesNotContain("Start the server");
+    }
+}

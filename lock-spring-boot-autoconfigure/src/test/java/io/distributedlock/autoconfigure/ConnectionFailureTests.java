@@ -1,0 +1,120 @@
+package io.distributedlock.autoconfigure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
+
+import io.distributedlock.LockManager;
+import io.distributedlock.LockRequest;
+import io.distributedlock.testserver.PostgresServerExtension;
+import io.distributedlock.testserver.RedisServerExtension;
+import io.lettuce.core.RedisClient;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+/** The exception of a call, the log and health name the setting that is wrong. */
+@ExtendWith(OutputCaptureExtension.class)
+@Isolated("Captures the output")
+@Tag("stores")
+class ConnectionFailureTests {
+
+    @RegisterExtension
+    static final RedisServerExtension redis = RedisServerExtension.own();
+
+    @RegisterExtension
+    static final PostgresServerExtension postgres = PostgresServerExtension.any();
+
+    private final ApplicationContextRunner application = new ApplicationContextRunner()
+            .withConfiguration(AutoConfigurations.of(
+                    DataSourceAutoConfiguration.class,
+                    RedisLockAutoConfiguration.class,
+                    JdbcLockAutoConfiguration.class,
+                    LockAutoConfiguration.class,
+                    LockHealthContributorAutoConfiguration.class));
+
+    /** On a busy machine, Lettuce may report a rejected login as a closed connection. So the application may start again. */
+    private void assertNamed(CapturedOutput output, String remedy, String... properties) {
+        await().pollInSameThread()
+                .atMost(Duration.ofSeconds(90))
+                .untilAsserted(() -> assertNamedInOneRun(output, remedy, properties));
+    }
+
+    private void assertNamedInOneRun(CapturedOutput output, String remedy, String... properties) {
+        application.withPropertyValues(properties).run(context -> {
+            assertThat(context).hasNotFailed();
+            LockManager locks = context.getBean(LockManager.class);
+            assertThat(catchThrowable(() -> locks.acquire(LockRequest.of("a"))))
+                    .message()
+                    .endsWith(remedy);
+            assertThat(context.getBean("lockHealthContributor", HealthIndicator.class)
+                            .health()
+                            .getDetails()
+                            .get("error"))
+                    .asString()
+                    .endsWith(remedy);
+            assertThat(output.getOut().lines())
+                    .anyMatch(line -> line.contains("cannot keep locks yet") && line.endsWith(remedy));
+        });
+    }
+
+    @Test
+    void databaseOfRedisThatDoesNotExist(CapturedOutput output) {
+        assertNamed(output, "Correct lock.redis.url", "lock.redis.url=" + redis.uri() + "/99");
+    }
+
+    @Test
+    void wrongPasswordOfRedis(CapturedOutput output) {
+        try (RedisClient client = RedisClient.create(redis.uri())) {
+            var administrator = client.connect().sync();
+            administrator.configSet("requirepass", "right");
+            try {
+                assertNamed(
+                        output,
+                        "Correct lock.redis.url",
+                        "lock.redis.url=" + redis.uri().replace("//", "//:wrong@"));
+            } finally {
+                administrator.configSet("requirepass", "");
+            }
+        }
+    }
+
+    @Test
+    void userThatADatabaseDoesNotKnow(CapturedOutput output) {
+        assertNamed(
+                output,
+                "Correct spring.datasource (url, username, password)",
+                "lock.backend=jdbc",
+                "spring.datasource.url=" + postgres.url().replaceAll("user=\\w+", "user=nobody"));
+    }
+
+    @Test
+    void databaseThatDoesNotExist(CapturedOutput output) {
+        assertNamed(
+                output,
+                "Correct spring.datasource (url, username, password)",
+                "lock.backend=jdbc",
+                "spring.datasource.url=" + postgres.url().replaceAll("/\\w+\\?", "/missing?"));
+    }
+
+    /** It did not choose Redis, which is the default. */
+    @Test
+    void applicationWithADatabaseButNoRedisIsToldHowToUseIt(CapturedOutput output) {
+        String another = "To keep locks in the application's database instead, set lock.backend=jdbc";
+        application
+                .withBean("noRedisHere", RedisConnectionDetails.class, () -> () -> "redis://127.0.0.1:1")
+                .withPropertyValues("spring.datasource.url=jdbc:h2:mem:shop")
+                .run(context -> await().atMost(Duration.ofSeconds(30))
+                        .untilAsserted(() -> assertThat(output.getOut())
+                                .contains("Start the server, or correct lock.redis.url. " + another)));
+    }
+}
