@@ -12,7 +12,7 @@ public interface EtcdConnectionDetails extends ConnectionDetails {
     /**
      * Returns the members of the cluster.
      *
-     * @return a URL for each, like {@code http://etcd1:2379}
+     * @return one URL per member, such as {@code http://etcd1:2379}
      */
     List<String> endpoints();
 }

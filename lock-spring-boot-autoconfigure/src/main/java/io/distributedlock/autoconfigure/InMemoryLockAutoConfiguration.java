@@ -11,7 +11,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Primary;
 
-/** Locks in this JVM, for {@code lock.backend=memory} and {@code lock.enabled=false}. */
+/** Configures the in-memory backend, for {@code lock.backend=memory} and {@code lock.enabled=false}. */
 @AutoConfiguration(before = LockAutoConfiguration.class)
 public final class InMemoryLockAutoConfiguration {
 

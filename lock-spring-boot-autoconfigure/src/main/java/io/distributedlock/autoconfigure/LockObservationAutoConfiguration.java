@@ -23,7 +23,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Spans for waiting and holding, in applications with Micrometer Tracing. */
+/** Configures spans for waiting for and holding a lock, in applications with Micrometer Tracing. */
 @AutoConfiguration(
         after = LockAutoConfiguration.class,
         afterName = {
@@ -35,7 +35,10 @@ import org.springframework.util.function.SingletonSupplier;
 @ConditionalOnBean({LockManager.class, ObservationRegistry.class, Tracer.class})
 public final class LockObservationAutoConfiguration {
 
-    /** Looks all up later: the manager needs its listeners first, and creating the registry runs other beans' code. */
+    /**
+     * Resolves its dependencies lazily: a manager needs its listeners first, and creating the registry runs other
+     * beans' code.
+     */
     @Bean
     @ConditionalOnMissingBean
     LockObservations distributedLockObservations(
@@ -48,7 +51,7 @@ public final class LockObservationAutoConfiguration {
                 SingletonSupplier.of(() -> convention.getIfAvailable(DefaultLockObservationConvention::new)));
     }
 
-    /** Before the handler for all observations. */
+    /** Ordered before Micrometer's default tracing handler, which accepts every observation. */
     @Bean
     @ConditionalOnMissingBean
     @Order(0)
@@ -60,7 +63,10 @@ public final class LockObservationAutoConfiguration {
     @ConditionalOnClass(MeterFilter.class)
     static class MetersConfiguration {
 
-        /** Of each observation, Spring Boot makes timers too. For locks they would repeat {@code lock.acquire} and {@code lock.hold}. */
+        /**
+         * Drops the timers that Spring Boot derives from the observations: they would duplicate {@code lock.acquire}
+         * and {@code lock.hold}.
+         */
         @Bean
         MeterFilter distributedLockObservationMeters() {
             Set<String> names = Arrays.stream(LockObservation.values())

@@ -7,8 +7,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotationMetadata;
 
 /**
- * Makes Spring create proxies. With {@code spring.aop.auto=false} Spring Boot does not, and locked methods would run
- * without their locks.
+ * Registers an auto-proxy creator. With {@code spring.aop.auto=false} Spring Boot registers none, and locked methods
+ * would run without their locks.
  */
 final class LockProxyRegistrar implements ImportBeanDefinitionRegistrar {
 

@@ -8,7 +8,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.annotation.Bean;
 
 /**
- * Locks in memory for test slices such as {@code @DataJpaTest}, which must not need a server, whatever
+ * Configures the in-memory backend for test slices such as {@code @DataJpaTest}, which must not need a server, whatever
  * {@code lock.backend} says. Only the {@code .imports} files of the slices name it.
  */
 @AutoConfiguration(

@@ -3,15 +3,15 @@ package io.distributedlock.autoconfigure;
 import org.springframework.boot.autoconfigure.service.connection.ConnectionDetails;
 
 /**
- * The address of Redis for locks, where neither {@code lock.redis.url} nor a Redis client of the application names one: for
- * instance in a test that starts a server.
+ * The address of Redis, for instance in a test that starts a server. Applies only if {@code lock.redis.url} is not set
+ * and the application has no Redis client.
  */
 public interface RedisConnectionDetails extends ConnectionDetails {
 
     /**
      * Returns the address.
      *
-     * @return as {@code lock.redis.url}: {@code redis://host:6379}
+     * @return a URL in the format of {@code lock.redis.url}, such as {@code redis://host:6379}
      */
     String url();
 }

@@ -190,10 +190,10 @@ class DatabaseLoginTests {
     private List<String> connectTwice(HikariDataSource pool) throws SQLException {
         pool.setJdbcUrl(url);
         pool.setDriverClassName(RecordingDriver.class.getName());
-        UnpooledDataSource beside = new UnpooledDataSource(pool);
-        assertThat(beside.hasAddress()).isTrue();
-        beside.getConnection().close();
-        beside.getConnection().close();
+        UnpooledDataSource unpooled = new UnpooledDataSource(pool);
+        assertThat(unpooled.hasAddress()).isTrue();
+        unpooled.getConnection().close();
+        unpooled.getConnection().close();
         return logins.stream()
                 .map(login -> login.get("user") + ":" + login.get("password"))
                 .toList();

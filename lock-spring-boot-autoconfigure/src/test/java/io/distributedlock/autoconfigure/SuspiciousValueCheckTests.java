@@ -88,7 +88,7 @@ class SuspiciousValueCheckTests {
                 "lock.redis.quorum.urls='redis://:secret@host' | lock.redis.quorum.urls='...' | ...",
                 "lock.etcd.endpoints=\"http://a:1\" | lock.etcd.endpoints=\"...\" | ..."
             })
-    void textWithStrayCharactersIsFound(String line, String read, String write) {
+    void suspiciousValueIsFound(String line, String read, String write) {
         assertThat(findings(new PropertiesPropertySourceLoader(), line))
                 .singleElement()
                 .asString()

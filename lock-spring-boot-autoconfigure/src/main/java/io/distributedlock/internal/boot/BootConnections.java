@@ -6,12 +6,15 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.io.support.SpringFactoriesLoader;
 
 /**
- * Reads Spring Boot's connection details, whose types and properties have other names in 3.5 than in 4. Each method needs
- * only the classes of its own store.
+ * Reads Spring Boot's connection details, whose types and properties have other names in 3.5 than in 4. Each method
+ * needs only the classes of its own store.
  */
 public interface BootConnections {
 
-    /** Returns the reader for the running version. That for 3.5 is named in the {@code spring.factories} of its module. */
+    /**
+     * Returns the reader for the running version. The one for 3.5 is listed in the {@code spring.factories} of its
+     * module.
+     */
     static BootConnections current() {
         BootVersion version = BootVersion.current();
         if (!version.isBefore(4, 0)) {
@@ -25,11 +28,15 @@ public interface BootConnections {
                                 .formatted(version.text())));
     }
 
-    /** Returns unpooled connections to the database of the {@code JdbcConnectionDetails} bean, if there is exactly one. */
+    /**
+     * Returns unpooled connections to the database of the {@code JdbcConnectionDetails} bean, if there is exactly one.
+     */
     @Nullable
     DataSource database(BeanFactory beans);
 
-    /** Returns the database in the {@code MongoConnectionDetails} bean, if there is exactly one and it names any. */
+    /**
+     * Returns the database in the {@code MongoConnectionDetails} bean, if there is exactly one and it names a database.
+     */
     @Nullable
     String mongoDatabase(BeanFactory beans);
 

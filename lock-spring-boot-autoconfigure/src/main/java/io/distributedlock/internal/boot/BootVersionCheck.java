@@ -3,7 +3,7 @@ package io.distributedlock.internal.boot;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Stops an application on an unsupported Spring Boot before any auto-configuration is read and fails obscurely. */
+/** Rejects an unsupported Spring Boot version before an auto-configuration can fail with an obscure error. */
 final class BootVersionCheck implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
     @Override

@@ -11,7 +11,7 @@ import org.springframework.core.env.Environment;
 /** Spring Boot's settings for MongoDB: {@code spring.mongodb.*}, or {@code spring.data.mongodb.*} on 3.5. */
 public final class BootMongoProperties {
 
-    /** Of Spring Boot. */
+    /** Spring Boot's default. */
     private static final String DEFAULT_DATABASE = "test";
 
     private BootMongoProperties() {}
@@ -28,10 +28,10 @@ public final class BootMongoProperties {
     }
 
     /**
-     * Fails if Spring Boot 3.5 has created its client for the default address, because the address is set under the keys of
-     * Boot 4. Each instance would lock in its own MongoDB.
+     * Fails if Spring Boot 3.5 has created its client for the default address, because the address is set under the
+     * keys of Boot 4. Each instance would lock in its own MongoDB.
      *
-     * @param client the name of the client bean of the locks
+     * @param client the name of the client bean that locks use
      */
     static void checkAddress(String client, BeanFactory beans, Environment environment) {
         if (!client.equals("mongo") || !hasDefaultAddress(beans, environment)) {
@@ -47,7 +47,7 @@ public final class BootMongoProperties {
         }
     }
 
-    /** Whether nothing has told Spring Boot where its client connects to. */
+    /** Whether Spring Boot's client uses its default address, because none is configured. */
     static boolean hasDefaultAddress(BeanFactory beans, Environment environment) {
         // Boot's bean for the properties has this name. Other connection details replace it.
         return beans.containsBean("mongoConnectionDetails")

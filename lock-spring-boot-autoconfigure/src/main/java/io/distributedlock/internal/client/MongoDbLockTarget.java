@@ -14,10 +14,10 @@ import org.springframework.core.env.Environment;
  * and credentials apply.
  *
  * <p>A client bean wins over Spring Data's beans, even if they use another server or database: released versions keep
- * their locks there, and would not exclude an instance that chose differently.
- * {@link MongoDbMismatchWarning} reports the difference.
+ * their locks there, and would not exclude an instance that chose differently. {@link MongoDbMismatchWarning} reports
+ * the difference.
  *
- * @param setting what has the address, for messages
+ * @param setting the property or bean with the address, for messages
  */
 public record MongoDbLockTarget(MongoClient client, String database, String setting) {
 
@@ -31,7 +31,7 @@ public record MongoDbLockTarget(MongoClient client, String database, String sett
      * Chooses the client and the database.
      *
      * @param database the value of {@code lock.mongodb.database}
-     * @param bootDatabase the database by Spring Boot's properties
+     * @param bootDatabase the database that Spring Boot's properties name
      * @param uriKey Spring Boot's property for the address
      */
     public static MongoDbLockTarget find(

@@ -16,7 +16,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.env.Environment;
 
 /**
- * Warns if the locks use another client or database than Spring Data does, and nobody asked for that. Reads only beans
+ * Warns if the locks use a different client or database than Spring Data without being configured to. Reads only beans
  * that exist already, so it causes no dependency cycle.
  */
 public final class MongoDbMismatchWarning implements SmartInitializingSingleton {
@@ -49,7 +49,7 @@ public final class MongoDbMismatchWarning implements SmartInitializingSingleton 
 
     @Override
     public void afterSingletonsInstantiated() {
-        // Spring Boot adds beans of the kind that the application has not configured, so each kind must match.
+        // Blocking and reactive beans must both match: Spring Boot adds whichever the application has not defined.
         List<List<User>> kinds = Stream.of(SpringDataMongo.values())
                 .map(this::users)
                 .filter(users -> !users.isEmpty())
@@ -74,11 +74,11 @@ public final class MongoDbMismatchWarning implements SmartInitializingSingleton 
             kinds.stream()
                     .filter(users -> users.stream().noneMatch(this::sharesDatabase))
                     .findFirst()
-                    .ifPresent(users -> warnOfDatabase(users.get(0)));
+                    .ifPresent(users -> warnAboutDatabase(users.get(0)));
         }
     }
 
-    /** On Spring Boot 4 such an application has always started, and must go on sharing its locks with earlier versions. */
+    /** Fails only on 3.5: on Spring Boot 4, the application must keep sharing locks with released versions. */
     private void refuseDefaultAddressOnBoot3(User user) {
         if (BootVersion.current().isBefore(4, 0)
                 && locks.client().equals(beans.getSingleton(MongoDbLockTarget.BOOT_CLIENT))
@@ -90,7 +90,7 @@ public final class MongoDbMismatchWarning implements SmartInitializingSingleton 
         }
     }
 
-    private void warnOfDatabase(User user) {
+    private void warnAboutDatabase(User user) {
         log.warn(
                 "Locks are kept in the MongoDB database '{}', but the bean '{}' uses '{}'. Set lock.mongodb.database={}"
                         + " to move them there, or lock.mongodb.database={} to keep them. {}",
@@ -112,7 +112,7 @@ public final class MongoDbMismatchWarning implements SmartInitializingSingleton 
                 .isPresent();
     }
 
-    /** The templates, else the factories: Spring Boot's factory may be unused next to a custom template. */
+    /** Returns the templates, or else the factories: Spring Boot's factory may be unused next to a custom template. */
     private List<User> users(SpringDataMongo kind) {
         List<Class<?>> types = new ArrayList<>(kind.types(beans.getBeanClassLoader()));
         Collections.reverse(types);

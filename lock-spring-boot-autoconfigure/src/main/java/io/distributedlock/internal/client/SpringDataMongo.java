@@ -41,7 +41,7 @@ public enum SpringDataMongo {
     /**
      * Where a template or a factory keeps its documents.
      *
-     * @param client blocking or reactive
+     * @param client the blocking or reactive client
      * @param fixed {@code false} for a subclass, which may choose another client or database for each call
      */
     public record Connection(Object client, String database, boolean fixed) {}
@@ -87,7 +87,7 @@ public enum SpringDataMongo {
         return ReflectionUtils.getField(field, bean);
     }
 
-    /** What {@link #read} needs in a native image. */
+    /** The reflection hints that {@link #read} needs in a native image. */
     public static final class Hints implements RuntimeHintsRegistrar {
 
         @Override

@@ -4,7 +4,10 @@ import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.core.annotation.Order;
 
-/** Runs before Spring Boot's own analyzer, which reports only that properties could not be bound. */
+/**
+ * Prints the problem and its fix. Runs before Spring Boot's own analyzer, which reports only that properties could not
+ * be bound.
+ */
 @Order(0)
 public final class InvalidLockConfigurationFailureAnalyzer extends AbstractFailureAnalyzer<InvalidLockConfigurationException> {
 

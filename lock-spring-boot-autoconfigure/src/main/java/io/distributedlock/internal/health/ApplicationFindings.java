@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * What the health of a store reports about the application itself.
+ * Problems in the application itself that the store's health check reports.
  *
  * @param fenceProblems why entering the application's fence would fail
  * @param configuration findings about the application's properties

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The result of a health check.
  *
  * @param status the code of a Spring Boot {@code Status}
- * @param details in the order in which they are shown
+ * @param details the details, in display order
  * @param failure why the check failed, for the log
  */
 public record HealthReport(

@@ -14,15 +14,15 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * Finds properties whose text is not what it looks like in its file, such as {@code lock.namespace="shop"}: only YAML removes
- * the quotes. Instances that read the text in two ways would hold the same lock at the same time. The text is used as it
- * is, because the instances may all have it so.
+ * Finds property values with quotes, comments or invisible characters, such as {@code lock.namespace="shop"}: only YAML
+ * removes the quotes. Instances that read different values do not share locks. The value is reported but not corrected,
+ * because all running instances may be using it as it is.
  */
 public final class SuspiciousValueCheck {
 
-    private static final String STRAY = "\"'`´＂＇„‚\\p{Pi}\\p{Pf}\\p{Z}\\p{Cf}\\p{Cntrl}";
-    private static final Pattern AROUND = Pattern.compile("^[%1$s]+|[%1$s]+$".formatted(STRAY));
-    private static final Pattern BETWEEN = Pattern.compile("[^%1$s].*[^%1$s]".formatted(STRAY), Pattern.DOTALL);
+    private static final String SUSPICIOUS = "\"'`´＂＇„‚\\p{Pi}\\p{Pf}\\p{Z}\\p{Cf}\\p{Cntrl}";
+    private static final Pattern AROUND = Pattern.compile("^[%1$s]+|[%1$s]+$".formatted(SUSPICIOUS));
+    private static final Pattern BETWEEN = Pattern.compile("[^%1$s].*[^%1$s]".formatted(SUSPICIOUS), Pattern.DOTALL);
 
     /** In a {@code .properties} file, a comment after a value is part of the value. */
     private static final Pattern COMMENT = Pattern.compile("(\\s#|#\\s).*", Pattern.DOTALL);
@@ -32,12 +32,12 @@ public final class SuspiciousValueCheck {
 
     private static final Pattern NO_BREAK_SPACE = Pattern.compile("[\\u00A0\\u2007\\u202F]");
 
-    /** What a log does not show, or shows as something else. */
+    /** Characters that are invisible or ambiguous in a log. */
     private static final Pattern HIDDEN = Pattern.compile("^ | $|[^ -~\\p{L}\\p{N}]");
 
     private static final Pattern NOT_ASCII = Pattern.compile("[^ -~]");
 
-    /** Their values may contain passwords. */
+    /** Properties whose values may contain passwords. */
     private static final Pattern URLS = Pattern.compile("lock\\..*\\.(urls?|endpoints)");
 
     private final Binder binder;
@@ -47,7 +47,7 @@ public final class SuspiciousValueCheck {
         this.binder = Binder.get(environment);
     }
 
-    /** Returns a sentence for each property, with the fix. */
+    /** Returns one message per suspicious value, with the fix. */
     public static List<String> findings(Environment environment, PropertyKeys keys) {
         SuspiciousValueCheck search = new SuspiciousValueCheck(environment);
         keys.forEach(search::checkProperty);
@@ -72,12 +72,12 @@ public final class SuspiciousValueCheck {
     }
 
     private void check(String key, String value) {
-        String meant = meant(value);
-        if (value.isBlank() || meant.equals(value)) {
+        String intended = intended(value);
+        if (value.isBlank() || intended.equals(value)) {
             return;
         }
         String read = escaped(HIDDEN, shown(key, value));
-        String write = escaped(decoded(value).equals(value) ? HIDDEN : NOT_ASCII, shown(key, meant));
+        String write = escaped(decoded(value).equals(value) ? HIDDEN : NOT_ASCII, shown(key, intended));
         String comment = COMMENT.matcher(value).find() ? " A comment needs a line of its own." : "";
         findings.add(("%1$s=%2$s has quotes, spaces or other characters that count, although they may not be meant.%4$s"
                         + " Instances that read %3$s may hold the same locks at the same time. To change it, stop all"
@@ -89,7 +89,7 @@ public final class SuspiciousValueCheck {
         return URLS.matcher(key).matches() ? BETWEEN.matcher(value).replaceAll("...") : value;
     }
 
-    private static String meant(String value) {
+    private static String intended(String value) {
         String uncommented = COMMENT.matcher(decoded(value)).replaceFirst("");
         String text = AROUND.matcher(Normalizer.normalize(uncommented, Normalizer.Form.NFC))
                 .replaceAll("");
@@ -111,7 +111,7 @@ public final class SuspiciousValueCheck {
         }
     }
 
-    /** As in {@code .properties} files and Java. */
+    /** Replaces the characters with Unicode escapes, as in {@code .properties} files. */
     private static String escaped(Pattern characters, String text) {
         return characters
                 .matcher(text)
