@@ -14,6 +14,8 @@ class DurationTextTests {
     @ParameterizedTest
     @CsvSource({
         "0,PT0S",
+        "7ns,PT0.000000007S",
+        "7us,PT0.000007S",
         "500ms,PT0.5S",
         "5s,PT5S",
         "5S,PT5S",
