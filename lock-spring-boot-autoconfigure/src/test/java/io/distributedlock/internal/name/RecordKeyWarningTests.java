@@ -1,4 +1,4 @@
-package io.distributedlock.aop.declaration;
+package io.distributedlock.internal.name;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
