@@ -51,24 +51,36 @@ class RecordKeyWarningTests {
         @DistributedLock("order:#{#orders}")
         public void many(List<Order> orders) {}
 
-        @DistributedLock("order:#{#carts[0].orders}-#{#cart.orders}")
-        public void ofAProperty(Cart[] carts, Cart cart) {}
+        @DistributedLock("order:#{#cart.orders}")
+        public void ofAProperty(Cart cart) {}
+
+        @DistributedLock("order:#{#orders}")
+        public void array(Order[] orders) {}
     }
 
     @Test
-    void declaredRecordGetsAWarningAtStartup(CapturedOutput output) {
+    void recordGetsOneWarningPerMethod(CapturedOutput output) {
         Locking.application(Declared.class).run(context -> {
+            Declared bean = context.getBean(Declared.class);
+            Order order = new Order("Ada", 7);
+            bean.one(order);
+            bean.identified(new OrderId(7));
+            bean.joined(order);
+            bean.many(List.of(order));
+            bean.ofAProperty(new Cart(List.of(order)));
+            bean.array(new Order[] {order});
             assertThat(output.getOut().lines().filter(line -> line.contains(WARNING)))
-                    .hasSize(5)
+                    .hasSize(6)
+                    .anyMatch(line -> line.contains("Declared.array(Order[]) ") && line.contains("'#{#orders.![id]}'"))
                     .anyMatch(line -> line.contains("Declared.one(Order) ") && line.contains("'#{#order.id}'"))
                     .anyMatch(line -> line.contains("Declared.joined(Order) ") && line.contains("'#{#order.id}'"))
                     .anyMatch(line -> line.contains("Declared.identified(OrderId) ") && line.contains("'#{#p0.value}'"))
                     .anyMatch(line -> line.contains("Declared.many(List) ") && line.contains("'#{#orders.![id]}'"))
-                    .anyMatch(line -> line.contains("Declared.ofAProperty(Cart[], Cart) ")
+                    .anyMatch(line -> line.contains("Declared.ofAProperty(Cart) ")
                             && line.contains("'#{#cart.orders.![id]}'"));
-            context.getBean(Declared.class).one(new Order("Ada", 7));
+            bean.one(order);
             assertThat(output.getOut().lines().filter(line -> line.contains(WARNING)))
-                    .hasSize(5);
+                    .hasSize(6);
         });
     }
 

@@ -99,8 +99,9 @@ class KotlinKeyTests {
 
     @Test
     @ExtendWith(OutputCaptureExtension::class)
-    fun `a data class as a key gets a warning at startup`(output: CapturedOutput) {
+    fun `a data class as a key gets a warning in its first call`(output: CapturedOutput) {
         Locking.application(Customers::class.java).run {
+            it.getBean(Customers::class.java).remind(Order(OrderId(7), "a"))
             assertThat(output).containsOnlyOnce("Customers.remind(Order) contains all fields of Order")
                 .contains("'#{#order.id}'")
         }
