@@ -1,4 +1,7 @@
-/** Reads the lock annotations of beans, and checks them at startup. */
+/**
+ * Reads the lock annotations of beans and validates them at startup. {@code LockedMethods} caches one
+ * {@code LockedMethod} per annotated method. The public types are infrastructure for the auto-configuration.
+ */
 @NullMarked
 package io.distributedlock.aop.declaration;
 
