@@ -22,10 +22,10 @@ final class AsyncRequestAttributes extends ServletRequestAttributes {
 
     private static final String KEY = AsyncRequestAttributes.class.getName();
 
-    /** Of the request-scoped beans that were created through these attributes, by name. */
+    /** The destruction callbacks of the request-scoped beans created through these attributes, by bean name. */
     private final Map<String, Runnable> destructionCallbacks = new LinkedHashMap<>();
 
-    /** {@code null} until the request is complete. */
+    /** A copy of the request's attributes; {@code null} until the request is complete. */
     private @Nullable Map<String, Object> copy;
 
     private int runningTasks;

@@ -7,8 +7,8 @@ import reactor.core.publisher.FluxOperator;
 import reactor.util.context.Context;
 
 /**
- * Sets the current call where its work runs, which is upstream: for subscriptions and requests. Signals that go
- * downstream reach the code of others, so the call is suspended for them.
+ * Sets the current call for upstream signals (subscribe and request), which run the locked work. Suspends it for
+ * downstream signals, which run the subscriber's code.
  */
 final class CallScopedFlux<T> extends FluxOperator<T, T> {
 

@@ -4,7 +4,7 @@ import io.distributedlock.Lease;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Interrupts the calling thread if one of its leases is lost before this is closed, and never later. */
+/** Interrupts the calling thread if one of its leases is lost before {@link #close()}, and never afterwards. */
 final class LossInterrupt implements AutoCloseable {
 
     private final Thread thread = Thread.currentThread();
@@ -20,7 +20,7 @@ final class LossInterrupt implements AutoCloseable {
         return interrupt;
     }
 
-    /** Synchronized with close(): after that, the thread does other work. */
+    /** Synchronized with close(), after which the thread runs unrelated code. */
     private synchronized void fire() {
         if (open && !fired) {
             fired = true;

@@ -12,8 +12,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Runs an action if one of several leases is lost before this is closed. No callback can be removed from
- * {@link Lease#lost()}, so each lease has one for all its watches, however often it is re-entered.
+ * Runs an action if one of several leases is lost before the watch is closed. Callbacks cannot be removed from
+ * {@link Lease#lost()}, so all watches of a lease share one callback, however often the lock is re-entered.
  */
 final class LossWatch implements AutoCloseable {
 

@@ -31,23 +31,23 @@ public final class MockedBeans {
     }
 
     /**
-     * Whether the next call of a bean stubs a spy. {@code doReturn(…).when(orders).pay(any())} goes through the proxy
-     * of the bean, has no key, and must not take a lock.
+     * Whether the next call of a bean is the stubbing of a spy. {@code doReturn(…).when(orders).pay(any())} goes
+     * through the bean's proxy with null arguments, and must not acquire a lock.
      */
     boolean isBeingStubbed(Object bean) {
         if (!isSpy(bean)) {
             return false;
         }
         Object stubbings = Mockito.mockingDetails(bean).getMockHandler().getInvocationContainer();
-        // Mockito has no API for this. Without the method, such a call fails for its null key, and the message helps.
+        // Mockito has no API for this. If the method is missing, the call fails on its null key, with a hint.
         Method isStubbing = ReflectionUtils.findMethod(stubbings.getClass(), "hasAnswersForStubbing");
         return isStubbing != null && Boolean.TRUE.equals(ReflectionUtils.invokeMethod(isStubbing, stubbings));
     }
 
     /**
-     * A mocked manager returns {@code null} until the test stubs it.
+     * Rejects the {@code null} that a mocked manager returns until the test stubs it.
      *
-     * @param method of the manager that returned this
+     * @param method the name of the manager's method that returned the result
      */
     static <T> T requireStubbed(@Nullable T result, String method) {
         if (result == null) {

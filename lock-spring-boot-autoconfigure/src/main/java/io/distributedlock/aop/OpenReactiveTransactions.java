@@ -17,7 +17,7 @@ import org.springframework.transaction.TransactionExecutionListener;
  */
 final class OpenReactiveTransactions implements TransactionExecutionListener {
 
-    /** Static like Spring's own transaction state. Weak, since a cancelled transaction may not report its end. */
+    /** Static like Spring's own transaction state. Keys are weak: a cancelled transaction may not report its end. */
     private static final Map<Object, List<Lease>> OPEN = Collections.synchronizedMap(new WeakHashMap<>());
 
     private final Map<TransactionExecution, List<Lease>> beginning = Collections.synchronizedMap(new WeakHashMap<>());
@@ -38,7 +38,7 @@ final class OpenReactiveTransactions implements TransactionExecutionListener {
 
     static boolean involve(Lease lease) {
         synchronized (OPEN) {
-            return OPEN.values().stream().flatMap(List::stream).anyMatch(held -> Leases.areOfOneGrant(held, lease));
+            return OPEN.values().stream().flatMap(List::stream).anyMatch(held -> Leases.haveSameGrant(held, lease));
         }
     }
 

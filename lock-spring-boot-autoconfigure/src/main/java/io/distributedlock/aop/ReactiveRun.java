@@ -9,12 +9,12 @@ import org.springframework.core.KotlinDetector;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** A run of a scheduled method that returns a stream or is a coroutine: Spring subscribes to it once for each due time. */
+/** Adapts a run of a scheduled method that returns a stream or is a coroutine. Spring subscribes once per due time. */
 final class ReactiveRun {
 
     private ReactiveRun() {}
 
-    /** @param run started by each subscription */
+    /** @param run starts the run; called for each subscription */
     static @Nullable Object of(Method method, Supplier<CompletableFuture<@Nullable Object>> run) {
         Mono<Object> end = Mono.fromFuture(run, true);
         return KotlinDetector.isSuspendingFunction(method)

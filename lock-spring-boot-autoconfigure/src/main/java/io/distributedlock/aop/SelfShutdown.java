@@ -13,7 +13,7 @@ public final class SelfShutdown implements ApplicationListener<ContextClosedEven
         this.context = context;
     }
 
-    /** Child contexts publish their events here too, but do not stop these locks. */
+    /** Ignores the events of child contexts, because closing a child does not release these locks. */
     @Override
     public void onApplicationEvent(ContextClosedEvent event) {
         if (context.equals(event.getApplicationContext())) {

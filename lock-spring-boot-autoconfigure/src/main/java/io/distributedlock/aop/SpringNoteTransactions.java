@@ -7,7 +7,7 @@ import org.springframework.core.Ordered;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Lets notes wait for the commit of the calling thread's innermost transaction, and refuses them in reactive ones. */
+/** Defers notes until the thread's innermost transaction commits. Rejects notes in reactive transactions. */
 final class SpringNoteTransactions implements NoteTransactions {
 
     @Override
@@ -43,7 +43,7 @@ final class SpringNoteTransactions implements NoteTransactions {
 
     private record Callbacks(Participant note) implements TransactionSynchronization {
 
-        /** Listeners of the commit, and the release of the lock, come after the note. */
+        /** The note is written before commit listeners run and before the lock is released. */
         @Override
         public int getOrder() {
             return Ordered.HIGHEST_PRECEDENCE;
@@ -59,7 +59,7 @@ final class SpringNoteTransactions implements NoteTransactions {
             note.rollbackTo(savepoint);
         }
 
-        /** Not afterCommit: Spring skips that if another callback throws, or if the note was left in such a callback. */
+        /** Spring skips afterCommit if another callback throws, or if the note was left in such a callback. */
         @Override
         public void afterCompletion(int status) {
             switch (status) {

@@ -12,8 +12,8 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextRefreshedEvent;
 
 /**
- * Warns if an application has locked methods but no {@code LockAutoConfiguration}: it excludes that, or is a test that
- * lists its classes. Spring Boot loads this listener in every application.
+ * Warns if an application has locked methods but no {@code LockAutoConfiguration}, because it is excluded or a test
+ * lists its configuration classes explicitly. Spring Boot loads this listener in every application.
  */
 final class UnlockedMethodsWarning implements ApplicationListener<ContextRefreshedEvent> {
 

@@ -8,7 +8,7 @@ import io.distributedlock.annotation.OnLoss;
 import java.lang.reflect.Method;
 import org.springframework.util.ClassUtils;
 
-/** Rejects settings with which {@code guarantee = CORRECTNESS} could not be kept. */
+/** Rejects annotation attributes that would break {@code guarantee = CORRECTNESS}. */
 final class CorrectnessValidator {
 
     private static final String REPOSITORY = "org.springframework.data.repository.Repository";

@@ -31,8 +31,8 @@ final class LockCandidates {
     private LockCandidates() {}
 
     /**
-     * Empty if no annotation on the class, its methods or those that they implement asks for a lock. Most beans end here,
-     * because finding the annotations that apply to each method takes much longer.
+     * Returns the methods, or an empty set if neither the class nor any of them has a lock annotation. This filters out
+     * most beans cheaply; resolving the annotations of each method takes much longer.
      */
     static Set<Method> of(Class<?> beanClass) {
         Set<Method> methods = methodsOf(beanClass);
@@ -43,7 +43,7 @@ final class LockCandidates {
         return annotated ? methods : Set.of();
     }
 
-    /** Without the methods that a proxy class adds: they are final. */
+    /** Excludes the methods that a proxy class adds, which are final. */
     private static Set<Method> methodsOf(Class<?> beanClass) {
         Class<?> userClass = ClassUtils.getUserClass(beanClass);
         Set<Method> candidates = new LinkedHashSet<>();

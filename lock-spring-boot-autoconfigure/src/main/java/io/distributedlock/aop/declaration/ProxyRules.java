@@ -5,7 +5,7 @@ import java.lang.reflect.Modifier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 
-/** What a proxy can intercept: it is a subclass, in the package of the bean's class. */
+/** The rules for what a proxy can intercept. A class-based proxy is a subclass in the package of the bean's class. */
 public final class ProxyRules {
 
     private static final int NOT_OVERRIDABLE = Modifier.STATIC | Modifier.PRIVATE | Modifier.FINAL;
@@ -24,12 +24,12 @@ public final class ProxyRules {
                 : null;
     }
 
-    /** For the JVM, two class loaders have two packages of the same name. */
+    /** Compares runtime packages: the same name in two class loaders means two packages. */
     private static boolean haveSamePackage(Class<?> one, Class<?> other) {
         return one.getPackageName().equals(other.getPackageName()) && one.getClassLoader() == other.getClassLoader();
     }
 
-    /** The bean itself, also behind several proxies: the fields of a proxy are null. */
+    /** Returns the target bean behind any number of proxies. The fields of a proxy are null. */
     public static Object behindProxies(Object bean) {
         Object target = AopProxyUtils.getSingletonTarget(bean);
         return target == null ? bean : behindProxies(target);
