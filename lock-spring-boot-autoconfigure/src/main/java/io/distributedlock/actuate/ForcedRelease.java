@@ -9,9 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Takes a lock from its holder. If the holder has not yet entered the lock's fence, the fence rejects it from now on.
- */
+/** Force-releases a lock. If its holder has not yet entered the lock's fence, the fence rejects it from now on. */
 public final class ForcedRelease {
 
     private static final Logger log = LoggerFactory.getLogger(ForcedRelease.class);
@@ -22,17 +20,17 @@ public final class ForcedRelease {
     private final Supplier<@Nullable Fence> fence;
 
     /**
-     * Uses the application's fence.
+     * Creates a forced release that also raises the mark in the application's fence.
      *
-     * @param namespace of the locks, which is part of the names in the fence
-     * @param fence that annotated methods enter; {@code null} if there is none
+     * @param namespace the namespace of the locks, which is part of the resource names in the fence
+     * @param fence the fence that annotated methods enter; supplies {@code null} if there is none
      */
     public ForcedRelease(Supplier<String> namespace, Supplier<@Nullable Fence> fence) {
         this.namespace = namespace;
         this.fence = fence;
     }
 
-    /** @return a token greater than all granted ones */
+    /** @return a token greater than all tokens granted so far */
     long run(LockEngine engine, String name) {
         long token = engine.forceRelease(name);
         Fence marks = fence.get();
@@ -42,12 +40,12 @@ public final class ForcedRelease {
         return token;
     }
 
-    /** Never fails, because the lock was already taken from its holder. */
+    /** Never throws, because the lock has already been released. */
     private static void enter(Fence marks, String resource, FencingToken token) {
         try {
             marks.enter(resource, token);
         } catch (StaleTokenException nextHolderHasEntered) {
-            // Its token rejects the former holder.
+            // The next holder's token already fences off the former holder.
         } catch (RuntimeException e) {
             log.warn(
                     "Lock '{}' was taken from its holder, but the fence '{}' could not be entered: it rejects that holder"

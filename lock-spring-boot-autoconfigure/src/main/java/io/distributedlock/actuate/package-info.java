@@ -1,4 +1,4 @@
-/** Health and the endpoint {@code locks} of Spring Boot Actuator. */
+/** The health indicator and the {@code locks} endpoint for Spring Boot Actuator. */
 @NullMarked
 package io.distributedlock.actuate;
 

@@ -1,4 +1,4 @@
-/** Locks behind the interfaces of other libraries, for code that does not have to change. */
+/** Adapters to the lock interfaces of ShedLock and Spring Integration, so that existing code need not change. */
 @NullMarked
 package io.distributedlock.adapter;
 

@@ -11,39 +11,39 @@ import java.lang.annotation.Target;
 import org.springframework.core.annotation.AliasFor;
 
 /**
- * Runs a method of a Spring bean under a lock: for the same lock name, one call at a time runs among all instances of
- * the application.
+ * Runs a method of a Spring bean under a distributed lock: for a given lock name, only one call runs at a time across
+ * all instances of the application.
  *
  * <pre>{@code
  * @DistributedLock("order:#{#id}")
  * public Receipt pay(long id) { … }
  * }</pre>
  *
- * <p>The lock is taken before the method runs, renewed while it runs, and released after the commit of the method's
- * transaction. If another holder has it, the call waits for {@link #waitTime()}, and then throws, is skipped, or runs a
- * fallback, as {@link #onContention()} says. If the store fails, the call throws
- * {@link io.distributedlock.LockBackendException}. The method never runs without the lock, unless a
- * {@link #condition()} says so.
+ * <p>The lock is acquired before the method runs, renewed by a watchdog while it runs, and released after the method's
+ * transaction has committed. If another holder has it, the call waits for {@link #waitTime()}, and then throws, is
+ * skipped, or runs a fallback, depending on {@link #onContention()}. If the store fails, the call throws
+ * {@link io.distributedlock.LockBackendException}. The method never runs without the lock, unless its
+ * {@link #condition()} is false.
  *
  * <p><b>Where it applies.</b> On a method, or on a class for the public methods that it declares. Annotations on a
  * method replace those on its class. Interfaces, superclasses and composed annotations work as well. Like all Spring
  * advice, the lock applies to calls from other beans only.
  *
- * <p><b>Names</b> are text with SpEL in <code>#{…}</code> and placeholders in <code>${…}</code>. SpEL sees the
+ * <p><b>Names</b> are strings with SpEL in <code>#{…}</code> and placeholders in <code>${…}</code>. SpEL sees the
  * parameters ({@code #id}, or {@code #p0} by position), the method and the bean ({@code #root.method},
  * {@code #root.target}), and other beans ({@code @tenants}). An expression can return a string, number, boolean, enum,
  * UUID, or an object whose class declares {@code toString}. Equal values have the same name: {@code 7}, {@code 7L} and
- * a Kotlin value class of it are one lock. The call throws {@link IllegalArgumentException} for null, blank text, an
- * empty collection, and types whose text is ambiguous.
+ * a Kotlin value class of it are one lock. The call throws {@link IllegalArgumentException} for null, a blank string,
+ * an empty collection, and types whose string form is ambiguous.
  *
- * <p><b>Several locks.</b> If the annotation is repeated, has several names, or an expression returns a collection, the
- * call takes all of these locks or none, in the order of their names.
+ * <p><b>Multiple locks.</b> If the annotation is repeated, has several names, or an expression returns a collection,
+ * the call acquires all of these locks or none, in the order of their names.
  *
- * <p><b>Asynchronous methods</b> return at once, and hold the lock until their work is done: a
+ * <p><b>Asynchronous methods</b> return immediately, and hold the lock until their work is done: a
  * {@code CompletableFuture} until it is completed, a {@code Mono} or {@code Flux} for each subscription, a Kotlin
  * coroutine until it ends. The future or stream also reports contention and loss, and cancelling it withdraws the
- * request. A method that returns a future runs on a thread of this library and should not block; with {@code @Async},
- * it runs on its own thread, which waits for the lock.
+ * request. A method that returns a future runs on a thread of this library and may block; each call that blocks
+ * occupies a thread. With {@code @Async}, it runs on the executor's thread, which waits for the lock.
  *
  * <p><b>Durations</b> are written with a unit: {@code "500ms"}, {@code "5s"}, {@code "PT5S"}, or as a placeholder. Only
  * {@code "0"} needs none.
@@ -66,7 +66,7 @@ public @interface DistributedLock {
     String[] value() default {};
 
     /**
-     * What is locked, for example {@code "nightly-report"}, <code>"order:#{#id}"</code>, or
+     * The lock name, for example {@code "nightly-report"}, <code>"order:#{#id}"</code>, or
      * <code>"sku:#{#cart.skus}"</code> with one lock for each element.
      *
      * @return at least one name
@@ -75,10 +75,11 @@ public @interface DistributedLock {
     String[] name() default {};
 
     /**
-     * Whether other calls are kept out. Calls with {@link LockMode#SHARED} run beside each other, and never beside one with an
-     * exclusive lock of the same name: readers and writers. Later readers wait behind a waiting writer.
+     * Whether the lock is exclusive or shared, as in a read-write lock. Calls with {@link LockMode#SHARED} run
+     * concurrently with each other, but never with a call that holds the same lock exclusively. Later readers queue
+     * behind a waiting writer.
      *
-     * <p>A call that has the shared lock cannot take it exclusively as well: it would wait for itself, and throws
+     * <p>A call that holds the shared lock cannot upgrade it to an exclusive one: it would wait for itself, and throws
      * {@link IllegalStateException}.
      *
      * @return the mode
@@ -86,10 +87,11 @@ public @interface DistributedLock {
     LockMode mode() default LockMode.EXCLUSIVE;
 
     /**
-     * How many calls may run at a time, among all instances: a semaphore. Implies {@link LockMode#SHARED}. Where annotations of
-     * the same lock name differ, each call counts all others against its own number.
+     * How many calls may run concurrently across all instances, as in a semaphore. Implies {@link LockMode#SHARED}. If
+     * annotations with the same lock name differ, each call compares the number of all other holders with its own
+     * limit.
      *
-     * @return 0 = no limit for shared locks, and one call for exclusive ones
+     * @return the number of permits; 0 = no limit for a shared lock, and one call for an exclusive one
      */
     int permits() default 0;
 
@@ -101,8 +103,9 @@ public @interface DistributedLock {
     String waitTime() default "";
 
     /**
-     * How long the lock stays taken after its holder has died, at least 100 ms. This does not limit how long the method
-     * may run, since a running method renews its lock.
+     * The lock's TTL: how long it stays held after its holder has died, at least 100 ms. This does not limit how long
+     * the method may run, because the lock is renewed meanwhile. In ZooKeeper and etcd, the instance's session timeout
+     * applies instead.
      *
      * @return a duration; empty = the property {@code lock.lease-time}
      */
@@ -116,16 +119,17 @@ public @interface DistributedLock {
     String maxHoldTime() default "";
 
     /**
-     * How long the lock stays taken at least, even if the method is faster or the instance dies. For scheduled jobs,
-     * which instances with slightly different clocks start at slightly different times. A method that throws is not done, and
-     * its lock is free at once.
+     * The minimum time for which the lock stays held, even if the method returns earlier. Useful for scheduled jobs,
+     * which instances with slightly different clocks start at slightly different times. If the method throws, the lock
+     * is released immediately. In Redis, MongoDB and SQL databases, the minimum also applies if the instance stops or
+     * dies. In ZooKeeper and etcd it does not: the lock ends with the instance's session.
      *
      * @return a duration; empty = the lock is released when the method ends
      */
     String minHoldTime() default "";
 
     /**
-     * What a call does if the lock is still taken after {@link #waitTime()}.
+     * What a call does if the lock is still held after {@link #waitTime()}.
      *
      * @return throw, skip the method, or run the fallback
      */
@@ -148,7 +152,7 @@ public @interface DistributedLock {
     OnLoss onLoss() default OnLoss.THROW;
 
     /**
-     * What the lock must guarantee: to save work, or to prevent wrong results.
+     * What the lock must guarantee: to avoid duplicate work, or to prevent wrong results.
      *
      * @return the guarantee
      */
@@ -163,9 +167,9 @@ public @interface DistributedLock {
 
     /**
      * A SpEL expression, without <code>#{}</code>, that must return a boolean. If it is {@code false}, the call does
-     * not take this lock, and the method runs without it.
+     * not acquire this lock, and the method runs without it.
      *
-     * @return an expression; empty = always take the lock
+     * @return an expression; empty = always acquire the lock
      */
     String condition() default "";
 

@@ -17,7 +17,7 @@ public @interface DistributedLocks {
     /**
      * The repeated annotations.
      *
-     * @return in their order in the source
+     * @return the annotations in source order
      */
     DistributedLock[] value();
 }

@@ -11,7 +11,7 @@ public enum Fencing {
 
     /**
      * In the method: it calls {@link io.distributedlock.fencing.Fence#enter(String, io.distributedlock.Lease)} with the
-     * lease of each lock, before its first read. A call that does not throws {@link IllegalStateException} at its end.
+     * lease of each lock, before its first read. Otherwise the call throws {@link IllegalStateException} at its end.
      */
     MANUAL
 }

@@ -4,18 +4,18 @@ package io.distributedlock.annotation;
 public enum OnLoss {
 
     /**
-     * Throws {@link io.distributedlock.LockLostException} when the method has ended. If the method throws itself, its
-     * exception wins, with this one suppressed. A future or stream fails in the same way; a {@code Flux} emits no
-     * elements after the loss.
+     * Throws {@link io.distributedlock.LockLostException} when the method has ended. If the method itself throws, its
+     * exception is propagated, with this one added as suppressed. A future or stream fails in the same way; a
+     * {@code Flux} emits no elements after the loss.
      */
     THROW,
 
     /**
-     * Interrupts the thread of the method at once, and then throws as {@link #THROW} does. Code after the method never
+     * Interrupts the method's thread immediately, and then throws as {@link #THROW} does. Code after the method never
      * sees the interrupt. Note that an interrupt closes a channel on which the thread is blocked, for example the file
      * of an embedded database.
      *
-     * <p>A future, stream or coroutine is cancelled instead, and fails at once.
+     * <p>A future, stream or coroutine is cancelled instead, and fails immediately.
      */
     INTERRUPT,
 

@@ -1,4 +1,4 @@
-/** What applications write on their methods. */
+/** The annotations that lock methods, and the types of their attributes. */
 @NullMarked
 package io.distributedlock.annotation;
 

@@ -4,16 +4,16 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a scheduled job is, as the store of its lock knows it.
+ * The status of a scheduled job, as recorded in the lock store.
  *
- * @param method which one
- * @param lock its lock
- * @param schedule when it is due
- * @param lastRun on any instance; {@code null} if it never ran, or after an error
- * @param nextDue {@code null} if it is not known, as before the first run at a fixed rate
- * @param underWay whether an instance has the lock for a further run
- * @param overdue whether a run is missing or failed and none is under way, or a run takes too long
- * @param error why the store does not know; {@code null} if it does
+ * @param method the job's method
+ * @param lock the name of the job's lock
+ * @param schedule when the job is due
+ * @param lastRun the last run on any instance; {@code null} if the job never ran, or after an error
+ * @param nextDue the next due time; {@code null} if unknown, as before the first run at a fixed rate
+ * @param underWay whether an instance holds the lock for a new run
+ * @param overdue whether a run is missing or failed and none is in progress, or a run is taking too long
+ * @param error why the status could not be read; {@code null} if it could
  */
 public record JobStatus(
         String method,

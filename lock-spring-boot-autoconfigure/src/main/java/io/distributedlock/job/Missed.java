@@ -3,9 +3,9 @@ package io.distributedlock.job;
 import java.time.Instant;
 
 /**
- * Due times at which no instance has run a job, though a later one is over.
+ * A range of due times for which no instance ran the job, although a later due time has been handled.
  *
- * @param from the first
- * @param to the last
+ * @param from the first missed due time
+ * @param to the last missed due time
  */
 public record Missed(Instant from, Instant to) {}

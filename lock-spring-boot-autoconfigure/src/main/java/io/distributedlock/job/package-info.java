@@ -1,4 +1,4 @@
-/** What applications can know about the runs of their scheduled jobs. */
+/** The due time, last run and status of scheduled jobs. */
 @NullMarked
 package io.distributedlock.job;
 

@@ -4,7 +4,10 @@ import io.micrometer.context.ContextSnapshot;
 import io.micrometer.context.ContextSnapshotFactory;
 import java.util.function.UnaryOperator;
 
-/** Carries the context of a thread to others: the trace, and what else the application registered with Micrometer. */
+/**
+ * Propagates a thread's context to other threads: the trace, and anything else that the application registered with
+ * Micrometer.
+ */
 public final class ContextPropagation {
 
     private static final ContextSnapshotFactory SNAPSHOTS =
@@ -15,7 +18,7 @@ public final class ContextPropagation {
     /**
      * Captures the context of the calling thread.
      *
-     * @return runs a task with this context on any thread
+     * @return a decorator that makes a task run with this context on any thread
      */
     public static UnaryOperator<Runnable> capture() {
         ContextSnapshot snapshot = SNAPSHOTS.captureAll();

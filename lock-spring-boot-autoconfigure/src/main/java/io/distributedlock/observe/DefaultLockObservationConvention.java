@@ -7,10 +7,10 @@ import io.distributedlock.observe.LockObservation.LowCardinality;
 import io.micrometer.common.KeyValue;
 import io.micrometer.common.KeyValues;
 
-/** The tags that {@link LockObservation} describes. Extend it to add some. */
+/** The default convention, with the tags that {@link LockObservation} describes. Extend it to add tags. */
 public class DefaultLockObservationConvention implements LockObservationConvention {
 
-    /** Has no settings. */
+    /** Creates the convention. */
     public DefaultLockObservationConvention() {}
 
     @Override

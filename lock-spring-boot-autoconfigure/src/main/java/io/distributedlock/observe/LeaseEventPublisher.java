@@ -12,9 +12,9 @@ public final class LeaseEventPublisher implements LockListener {
     private final ApplicationEventPublisher publisher;
 
     /**
-     * Listens to all lock managers.
+     * Creates the listener.
      *
-     * @param publisher publishes on the thread that noticed the loss
+     * @param publisher the publisher, which is called on the thread that detected the loss
      */
     public LeaseEventPublisher(ApplicationEventPublisher publisher) {
         this.publisher = publisher;

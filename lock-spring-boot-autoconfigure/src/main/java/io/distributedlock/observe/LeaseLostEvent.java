@@ -8,8 +8,8 @@ import java.time.Duration;
  * Application event for a lease that ended before its holder released it.
  *
  * @param lease the lease
- * @param reason why it ended
- * @param late time from the end of the lease until this instance noticed: that long, its holder may have overlapped with the
- *     next one
+ * @param reason why the lease ended
+ * @param late time from the end of the lease until this instance noticed; its holder may have overlapped with the next
+ *     one for this long
  */
 public record LeaseLostEvent(LeaseInfo lease, LossReason reason, Duration late) {}

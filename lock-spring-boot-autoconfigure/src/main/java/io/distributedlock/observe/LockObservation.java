@@ -5,12 +5,12 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationConvention;
 import io.micrometer.observation.docs.ObservationDocumentation;
 
-/** The spans of a call that asks for a lock. Both are children of the span in which it asks. */
+/** The spans of a call that requests a lock. Both are children of the caller's current span. */
 public enum LockObservation implements ObservationDocumentation {
 
     /**
-     * From the call until it has the lock or not. If it waited for more than 100 ms, it is linked to the span in which the holder
-     * asked for the lock.
+     * From the request until the lock is acquired or the attempt fails. After a wait of more than 100 ms, this span
+     * links to the span in which the holder requested the lock.
      */
     WAIT("lock.wait") {
         @Override
@@ -48,15 +48,15 @@ public enum LockObservation implements ObservationDocumentation {
         return LowCardinality.values();
     }
 
-    /** Keys with few values, the same as those of the meters. */
+    /** Low-cardinality keys, the same as the tags of the meters. */
     public enum LowCardinality implements KeyName {
 
         /** The declared name, for example {@code order:#{#id}}. */
         LOCK_NAME("lock.name"),
 
         /**
-         * Of a wait: {@code acquired}, {@code contended}, {@code deadlock}, {@code error} or {@code cancelled}. Of a lease:
-         * {@code released}, {@code deferred}, {@code unknown} or {@code lost}.
+         * The outcome. For a wait: {@code acquired}, {@code contended}, {@code deadlock}, {@code error} or
+         * {@code cancelled}. For a lease: {@code released}, {@code deferred}, {@code unknown} or {@code lost}.
          */
         OUTCOME("outcome");
 
@@ -72,13 +72,13 @@ public enum LockObservation implements ObservationDocumentation {
         }
     }
 
-    /** Keys with a value for each lock or call. */
+    /** High-cardinality keys, with a different value for each lock or call. */
     public enum HighCardinality implements KeyName {
 
-        /** The lock, for example {@code order:42}. */
+        /** The resolved lock name, for example {@code order:42}. */
         LOCK_KEY("lock.key"),
 
-        /** Who had the lock when the call had waited for 100 ms. */
+        /** The holder of the lock after the call had waited for 100 ms. */
         LOCK_HOLDER("lock.holder"),
 
         /** The fencing token of the lease. */

@@ -6,7 +6,7 @@ import io.micrometer.observation.Observation;
 import io.micrometer.tracing.TraceContext;
 import org.jspecify.annotations.Nullable;
 
-/** What is known about a wait or a lease when its observation ends. */
+/** The observation context of a wait or a lease. It is complete when the observation ends. */
 public final class LockObservationContext extends Observation.Context {
 
     private final LockRequest request;
@@ -20,12 +20,12 @@ public final class LockObservationContext extends Observation.Context {
         this.caller = caller;
     }
 
-    /** {@return what the call asked for} */
+    /** {@return the lock request} */
     public LockRequest request() {
         return request;
     }
 
-    /** {@return who had the lock when the call had waited for 100 ms; {@code null} if it did not wait that long} */
+    /** {@return the lock's holder after the call had waited for 100 ms; {@code null} if it did not wait that long} */
     public @Nullable HolderInfo holder() {
         return holder;
     }

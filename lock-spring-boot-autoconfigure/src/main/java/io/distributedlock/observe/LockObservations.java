@@ -9,7 +9,7 @@ import io.micrometer.tracing.Tracer;
 import java.util.function.Supplier;
 
 /**
- * Observes each call that asks for a lock within a trace: a {@link LockObservation#WAIT} and, if it gets the lock, a
+ * Observes each call that requests a lock within a trace: a {@link LockObservation#WAIT} and, if it gets the lock, a
  * {@link LockObservation#LEASE}. Other calls, and those in traces that are not sampled, are not observed.
  */
 public final class LockObservations implements LockListener {
@@ -21,11 +21,11 @@ public final class LockObservations implements LockListener {
     private final Supplier<LockObservationConvention> convention;
 
     /**
-     * Is created before the managers that it listens to, so it looks everything up later.
+     * Creates the listener. Its dependencies are resolved lazily, because it is created before the lock managers.
      *
-     * @param registry read with each call, as the others
-     * @param tracer knows the span of the caller
-     * @param convention names the spans and their tags
+     * @param registry supplies the registry; like the other suppliers, it is evaluated for each call
+     * @param tracer supplies the tracer, which has the caller's span
+     * @param convention supplies the names and tags of the spans
      */
     public LockObservations(
             Supplier<ObservationRegistry> registry,

@@ -14,14 +14,18 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
 /**
- * Creates the spans of locks when they end. A span gets its links when it is created, and whom a call waits for is known only
- * later.
+ * Creates each lock span when its observation ends. Links must be set when a span is created, but the holder that a
+ * call waits for is known only later.
  */
 public final class LockSpanHandler implements TracingObservationHandler<LockObservationContext> {
 
     private final Tracer tracer;
 
-    /** @param tracer of the application */
+    /**
+     * Creates the handler.
+     *
+     * @param tracer the application's tracer
+     */
     public LockSpanHandler(Tracer tracer) {
         this.tracer = tracer;
     }
@@ -32,7 +36,7 @@ public final class LockSpanHandler implements TracingObservationHandler<LockObse
             return new Start(ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()), System.nanoTime());
         }
 
-        /** By the monotonic clock: the other one may have been set meanwhile. */
+        /** Uses the monotonic clock, because the wall clock may have been adjusted meanwhile. */
         long endMicros() {
             return epochMicros + NANOSECONDS.toMicros(System.nanoTime() - nanos);
         }
@@ -49,7 +53,7 @@ public final class LockSpanHandler implements TracingObservationHandler<LockObse
         getTracingContext(context); // Spring Boot's handler for metrics needs one
     }
 
-    /** The span gets it at the end. */
+    /** Does nothing: the error is added when the span is created. */
     @Override
     public void onError(LockObservationContext context) {}
 

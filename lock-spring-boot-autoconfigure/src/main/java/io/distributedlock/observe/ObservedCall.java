@@ -24,7 +24,7 @@ final class ObservedCall implements LockListener {
     private final TraceContext caller;
     private LockObservationContext context;
 
-    /** Of the wait, then of the lease; {@code null} when both are over. */
+    /** The observation of the wait, then of the lease; {@code null} when both have ended. */
     private @Nullable Observation current;
 
     ObservedCall(LockObservations observations, LockRequest request, TraceContext caller) {
@@ -58,7 +58,7 @@ final class ObservedCall implements LockListener {
         current = observations.start(LockObservation.LEASE, context);
     }
 
-    /** That others have the lock is no error. */
+    /** Contention is not recorded as an error. */
     @Override
     public synchronized void notAcquired(LockRequest asked, Duration waited, LockException cause) {
         end(Outcomes.of(cause), cause instanceof LockNotAcquiredException ? null : cause);

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The name of a span, as others can read it whatever they trace with.
+ * The {@code traceparent} format, which identifies a span independently of the tracer.
  *
  * @see <a href="https://www.w3.org/TR/trace-context/#traceparent-header">W3C Trace Context</a>
  */
@@ -25,7 +25,7 @@ final class Traceparent {
         return "00-" + trace + "-" + span.spanId() + (Boolean.TRUE.equals(span.sampled()) ? "-01" : "-00");
     }
 
-    /** @return {@code null} if it is none: any program may have written it into the store */
+    /** @return {@code null} if the string is malformed: any program may have written it to the store */
     static @Nullable TraceContext read(@Nullable String text, Tracer tracer) {
         Matcher parts = FORMAT.matcher(text == null ? "" : text);
         return parts.matches()

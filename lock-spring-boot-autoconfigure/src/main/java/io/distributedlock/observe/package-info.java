@@ -1,4 +1,4 @@
-/** Metrics, events and context propagation. */
+/** Metrics, tracing, events and context propagation. */
 @NullMarked
 package io.distributedlock.observe;
 

@@ -11,7 +11,7 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.server.ResponseStatusException;
 
-/** The HTTP status of a request without its lock. It names neither lock nor holder, which outsiders must not learn. */
+/** The HTTP error for a request that did not get its lock. It reveals neither the lock nor its holder to clients. */
 final class LockUnavailableException extends ResponseStatusException {
 
     private static final long serialVersionUID = 1L;
@@ -20,7 +20,7 @@ final class LockUnavailableException extends ResponseStatusException {
 
     private static final String RETRY_AFTER_SECONDS = "1";
 
-    /** Exceptions that only carry another one. By name, because not every application has all these libraries. */
+    /** Exceptions that only wrap another one. Listed by name, because these libraries are optional. */
     private static final Set<String> WRAPPERS = Set.of(
             "java.util.concurrent.CompletionException",
             "java.util.concurrent.ExecutionException",
@@ -31,7 +31,7 @@ final class LockUnavailableException extends ResponseStatusException {
         super(status, reason, cause);
     }
 
-    /** @return {@code null} for other failures, and for a lost lock, under which the request already worked */
+    /** @return {@code null} for other failures, and for a lost lock, because the request has already done work */
     static @Nullable LockUnavailableException of(Throwable failure) {
         Throwable cause = failure.getCause();
         if (cause != null && WRAPPERS.contains(failure.getClass().getName())) {

@@ -25,9 +25,9 @@ public final class ReactiveLockExceptionHandler {
     private final ObjectProvider<ResponseEntityExceptionHandler> problemDetails;
 
     /**
-     * Handles the exceptions of all controllers.
+     * Creates the handler, which applies to all controllers.
      *
-     * @param problemDetails empty if the application does not use problem details
+     * @param problemDetails the handlers that write problem details; empty if the application does not use them
      */
     public ReactiveLockExceptionHandler(ObjectProvider<ResponseEntityExceptionHandler> problemDetails) {
         this.problemDetails = problemDetails;
@@ -36,13 +36,14 @@ public final class ReactiveLockExceptionHandler {
     /**
      * Replies with problem details.
      *
-     * @param failure passed on unchanged if the application does not use them, or has wrapped one of these in its own exception
-     * @param exchange receives the headers
-     * @return the reply
+     * @param failure the exception; passed on unchanged if the application does not use problem details, or has wrapped
+     *     it in its own exception
+     * @param exchange the exchange whose response gets the headers
+     * @return the response
      */
     @ExceptionHandler({LockNotAcquiredException.class, LockDeadlockException.class, LockBackendException.class})
     public Mono<ResponseEntity<Object>> handle(Exception failure, ServerWebExchange exchange) {
-        // Any of them: an application can have one for each of its groups of controllers.
+        // Any handler will do: an application can have one for each group of controllers.
         ResponseEntityExceptionHandler details =
                 problemDetails.orderedStream().findFirst().orElse(null);
         if (details != null) {
@@ -55,19 +56,19 @@ public final class ReactiveLockExceptionHandler {
     }
 
     /**
-     * Gives an HTTP status to what no controller advice has handled. Functional endpoints that throw, and filters, are past all
-     * advice.
+     * Maps a lock exception that no controller advice has handled to an HTTP status. Advice does not apply to
+     * exceptions from functional endpoints and filters.
      *
-     * @param exchange receives the headers
-     * @param failure passed on unchanged if it is another one
-     * @return an error with the status, for the writer of error replies
+     * @param exchange the exchange whose response gets the headers
+     * @param failure the exception; passed on unchanged if it is not one of the lock exceptions
+     * @return an error with the status, for the handler that writes error responses
      */
     public Mono<Void> handleUncaught(ServerWebExchange exchange, Throwable failure) {
         LockUnavailableException unavailable = LockUnavailableException.of(failure);
         if (unavailable == null) {
             return Mono.error(failure);
         }
-        // That writer takes the status from the exception, but not always the headers.
+        // That handler takes the status from the exception, but not always the headers.
         HttpHeaders headers = exchange.getResponse().getHeaders();
         // Not putAll, whose signature differs between Spring 6 and 7.
         Runnable copy = () -> unavailable.getHeaders().forEach(headers::put);

@@ -17,7 +17,7 @@ public final class ServletLockExceptionResolver implements HandlerExceptionResol
     private final HandlerExceptionResolverComposite others = new HandlerExceptionResolverComposite();
 
     /**
-     * Has to be the last resolver.
+     * Creates the resolver, which must be the last in the chain.
      *
      * @param others the resolvers before it
      */

@@ -6,7 +6,7 @@ import org.springframework.boot.testcontainers.service.connection.ContainerConne
 import org.springframework.boot.testcontainers.service.connection.ContainerConnectionSource;
 import org.testcontainers.containers.Container;
 
-/** Tells the locks the address of an etcd container with {@code @ServiceConnection}. */
+/** Provides the address of an etcd container with {@code @ServiceConnection}. */
 final class EtcdContainerConnectionDetailsFactory
         extends ContainerConnectionDetailsFactory<Container<?>, EtcdConnectionDetails> {
 

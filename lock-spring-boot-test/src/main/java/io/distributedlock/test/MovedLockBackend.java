@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** A client of a store whose clock is moved: it tells the times of leases by the clock of the system, which engines read. */
+/**
+ * A backend whose store runs on a {@link MovableClock}. Converts lease times to the system clock, which the engine
+ * uses.
+ */
 final class MovedLockBackend extends ForwardingLockBackend {
 
     private final LockBackend locks;

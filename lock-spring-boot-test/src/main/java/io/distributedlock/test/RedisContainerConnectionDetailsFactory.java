@@ -7,8 +7,8 @@ import org.springframework.boot.testcontainers.service.connection.ContainerConne
 import org.testcontainers.containers.Container;
 
 /**
- * Tells the locks the address of a Redis container with {@code @ServiceConnection}, in applications that have no Redis client of
- * their own.
+ * Provides the address of a Redis container with {@code @ServiceConnection}, for applications without their own Redis
+ * client.
  */
 final class RedisContainerConnectionDetailsFactory
         extends ContainerConnectionDetailsFactory<Container<?>, RedisConnectionDetails> {

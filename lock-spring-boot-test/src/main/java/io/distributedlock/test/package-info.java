@@ -1,4 +1,4 @@
-/** For the tests of applications that lock. */
+/** Test support for applications that use locks. */
 @NullMarked
 package io.distributedlock.test;
 

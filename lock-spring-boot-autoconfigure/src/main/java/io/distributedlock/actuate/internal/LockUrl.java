@@ -24,7 +24,7 @@ record LockUrl(String path, @Nullable String query) {
     /**
      * Returns the name in the query or the path.
      *
-     * @param segments of the path after the endpoint's own, as Spring has parsed them
+     * @param segments the path segments after the endpoint's root, as parsed by Spring
      * @param root the endpoint's own path, such as {@code /actuator/locks}
      * @throws InvalidEndpointRequestException if the request is ambiguous
      */
@@ -62,7 +62,7 @@ record LockUrl(String path, @Nullable String query) {
         return String.join("/", segments);
     }
 
-    /** @param sent begins one segment earlier, which is the endpoint's own unless Spring has dropped one */
+    /** @param sent the raw segments, starting one earlier: at the endpoint's own, unless Spring has dropped one */
     private boolean isUnchanged(List<String> sent, List<String> segments) {
         List<String> decoded = sent.stream().map(this::decode).toList();
         return sent.stream().noneMatch(segment -> segment.contains(";"))

@@ -1,4 +1,4 @@
-/** How HTTP and JMX requests name a lock. Not API. */
+/** Extracts the exact lock name from HTTP and JMX requests. Not public API. */
 @NullMarked
 package io.distributedlock.actuate.internal;
 

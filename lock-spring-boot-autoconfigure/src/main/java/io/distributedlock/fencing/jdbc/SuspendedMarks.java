@@ -6,8 +6,8 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * The marks that suspended transactions of the calling thread have raised. Another transaction of the thread that raised one
- * of them would wait forever.
+ * The marks raised by the calling thread's suspended transactions. Another transaction on this thread would wait
+ * forever to raise one of them.
  */
 final class SuspendedMarks {
 

@@ -1,4 +1,4 @@
-/** Fencing in Redis: a script raises the mark and writes in one step. */
+/** Fencing in Redis: a script raises the mark and writes atomically. */
 @NullMarked
 package io.distributedlock.fencing.redis;
 

@@ -19,8 +19,8 @@ public final class FencingExceptionHandler {
     /**
      * Handles a missing or invalid header.
      *
-     * @param invalid has the reason
-     * @return 400 or 428
+     * @param invalid the exception that describes the problem
+     * @return problem details with status 400 or 428
      */
     @ExceptionHandler
     public ProblemDetail invalid(FencingTokenException invalid) {
@@ -30,8 +30,8 @@ public final class FencingExceptionHandler {
     /**
      * Handles a token that the fence rejected.
      *
-     * @param stale has lock and resource
-     * @return 412
+     * @param stale the rejection, with the lock and the resource
+     * @return problem details with status 412
      */
     @ExceptionHandler
     public ProblemDetail stale(StaleTokenException stale) {

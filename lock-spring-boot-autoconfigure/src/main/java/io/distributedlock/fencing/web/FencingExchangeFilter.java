@@ -11,8 +11,8 @@ import org.springframework.web.reactive.function.client.ExchangeFunction;
 import reactor.core.publisher.Mono;
 
 /**
- * Sends fencing tokens with the requests of a {@code WebClient}. Use it only for services that check them, because the header
- * contains names of locks.
+ * Sends fencing tokens with the requests of a {@code WebClient}. Use it only for services that check them, because the
+ * header contains lock names.
  */
 public final class FencingExchangeFilter implements ExchangeFilterFunction {
 
@@ -20,10 +20,11 @@ public final class FencingExchangeFilter implements ExchangeFilterFunction {
     private final int epoch;
 
     /**
-     * Creates the filter of one client. Add it before filters that repeat requests on other threads.
+     * Creates the filter of one client. Add it before filters that retry requests on other threads.
      *
-     * @param leases called on the thread that sends the request; for blocking callers {@code lockManager::currentAll}
-     * @param epoch of this application, {@code lock.fencing.epoch}
+     * @param leases supplies the leases on the thread that sends the request; {@code lockManager::currentAll} for
+     *     blocking callers
+     * @param epoch this application's epoch, {@code lock.fencing.epoch}
      */
     public FencingExchangeFilter(Supplier<? extends Collection<Lease>> leases, int epoch) {
         this.leases = leases;

@@ -8,8 +8,8 @@ import org.springframework.http.client.ClientHttpRequestInterceptor;
 import org.springframework.http.client.ClientHttpResponse;
 
 /**
- * Sends the fencing tokens of the calling thread's leases with the requests of a {@code RestClient} or {@code RestTemplate}.
- * Use it only for services that check them, because the header contains names of locks.
+ * Sends the fencing tokens of the calling thread's leases with the requests of a {@code RestClient} or
+ * {@code RestTemplate}. Use it only for services that check them, because the header contains lock names.
  */
 public final class FencingRequestInterceptor implements ClientHttpRequestInterceptor {
 
@@ -19,8 +19,8 @@ public final class FencingRequestInterceptor implements ClientHttpRequestInterce
     /**
      * Creates the interceptor of one client.
      *
-     * @param locks has the leases
-     * @param epoch of this application, {@code lock.fencing.epoch}
+     * @param locks the lock manager that knows the thread's leases
+     * @param epoch this application's epoch, {@code lock.fencing.epoch}
      */
     public FencingRequestInterceptor(LockManager locks, int epoch) {
         this.locks = locks;
@@ -28,8 +28,8 @@ public final class FencingRequestInterceptor implements ClientHttpRequestInterce
     }
 
     /**
-     * Replaces the tokens of the request, which has some already if it is repeated. If the thread has no lease, the request
-     * stays as it is.
+     * Replaces the tokens of the request, which already has some if it is a retry. If the thread has no lease, the
+     * request stays as it is.
      *
      * @throws io.distributedlock.LockLostException if a lease is known to be lost; the request is not sent
      */

@@ -13,9 +13,9 @@ public final class ReactiveTokenResolver implements HandlerMethodArgumentResolve
     private final int epoch;
 
     /**
-     * Creates the resolver of all handlers.
+     * Creates the resolver.
      *
-     * @param epoch of this service
+     * @param epoch this service's epoch
      */
     public ReactiveTokenResolver(int epoch) {
         this.epoch = epoch;

@@ -14,9 +14,9 @@ public final class ServletTokenResolver implements HandlerMethodArgumentResolver
     private final int epoch;
 
     /**
-     * Creates the resolver of all handlers.
+     * Creates the resolver.
      *
-     * @param epoch of this service
+     * @param epoch this service's epoch
      */
     public ServletTokenResolver(int epoch) {
         this.epoch = epoch;

@@ -5,7 +5,7 @@ import java.util.List;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.ResolvableType;
 
-/** Recognizes the parameters of handlers that are fencing tokens. */
+/** Recognizes handler parameters that are fencing tokens. */
 final class TokenParameter {
 
     private TokenParameter() {}

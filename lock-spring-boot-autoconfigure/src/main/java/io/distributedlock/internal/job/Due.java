@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param time the due time
  * @param isByTimer whether the timer of a {@code fixedRate} or {@code fixedDelay} task fired, as opposed to a test
- * @param untilNext time until this instance needs the lock again; {@code null} if the schedule tells
+ * @param untilNext time until this instance needs the lock again; {@code null} to derive it from the schedule
  */
 record Due(Instant time, boolean isByTimer, @Nullable Duration untilNext) {
 

@@ -26,6 +26,6 @@ interface JobRunner {
     /** Runs work on the task's scheduler. */
     void submit(Runnable work);
 
-    /** Runs the whole task on this thread, and releases the claim, which has been granted the given lock. */
+    /** Runs the whole task on this thread under a claim that holds the given lock, then releases the claim. */
     void takeOver(Due due, LockRequest lock, LockCall claim);
 }

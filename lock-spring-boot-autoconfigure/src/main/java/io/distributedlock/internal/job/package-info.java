@@ -1,4 +1,4 @@
-/** Runs of scheduled jobs: what is due, what is done, and what another instance has to take over. */
+/** Coordinates the runs of scheduled jobs: due times, run records, and takeover by another instance. */
 @NullMarked
 package io.distributedlock.internal.job;
 
