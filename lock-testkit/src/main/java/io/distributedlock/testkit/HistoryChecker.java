@@ -9,34 +9,34 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * Writes down who held which lock when, and finds what must not be: two holders at a time, or a token that is not
- * greater than the one before. Safe for use by any number of threads of one JVM.
+ * Records who held which lock when, and detects violations: two concurrent holders, or a fencing token that is not
+ * greater than the previous one. Thread-safe, within one JVM.
  *
- * <p>Record a grant <em>after</em> it is known and its end <em>before</em> the release is sent: then no correct backend
- * can be accused, however slow the threads are.
+ * <p>Record a grant <em>after</em> it is known and its end <em>before</em> the release is sent: then a correct backend
+ * never fails the check, however slow the threads are.
  */
 public final class HistoryChecker {
 
     /**
-     * One holder's time.
+     * The interval during which one holder held a lock.
      *
      * @param name the lock
      * @param token fencing token of the grant
      * @param from {@code nanoTime} reading after the grant was known
-     * @param to {@code nanoTime} reading before the lock was given back, or the end of the lease if that was earlier
+     * @param to {@code nanoTime} reading before the lock was released, or the end of the lease if that was earlier
      */
     public record Hold(String name, long token, long from, long to) {}
 
     private final ConcurrentLinkedQueue<Hold> holds = new ConcurrentLinkedQueue<>();
 
-    /** Starts with an empty history. */
+    /** Creates an empty history. */
     public HistoryChecker() {}
 
     /**
      * Runs a critical section and records it.
      *
-     * @param grant what the store granted just now
-     * @param section the work; the lock is given back after this method
+     * @param grant the grant that the store has just made
+     * @param section the critical section; release the lock after this method returns
      */
     public void held(LockGrant grant, Runnable section) {
         long from = System.nanoTime();
@@ -48,27 +48,27 @@ public final class HistoryChecker {
     }
 
     /**
-     * Records a holder's time.
+     * Records the interval of one holder.
      *
-     * @param hold see there which readings to take
+     * @param hold the interval; see {@link Hold} for when to read the clock
      */
     public void record(Hold hold) {
         holds.add(hold);
     }
 
     /**
-     * How much was recorded.
+     * Returns the size of the history.
      *
-     * @return number of holds over all locks
+     * @return the number of holds across all locks
      */
     public int size() {
         return holds.size();
     }
 
     /**
-     * Looks for two holders at a time, and for tokens that do not grow with time.
+     * Finds concurrent holders, and tokens that do not increase over time.
      *
-     * @return a sentence for each finding; empty when the history is as it must be
+     * @return one sentence per violation; empty if there is none
      */
     public List<String> violations() {
         Map<String, List<Hold>> byName = new TreeMap<>();
@@ -80,7 +80,7 @@ public final class HistoryChecker {
     }
 
     /**
-     * Fails when there is a violation.
+     * Fails if there is a violation.
      *
      * @throws AssertionError with all findings
      */

@@ -13,18 +13,18 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Who has a lock at the moment, as its holders see each other. They can be threads of one process or, through a file that all
- * of them map into memory, of several.
+ * Tracks the current holders of a lock, independently of the store. The holders can be threads of one process or,
+ * through a memory-mapped file, of several.
  *
- * <p>A holder enters <em>after</em> its grant is known and leaves <em>before</em> its release is sent: then no correct backend
- * is accused, however slow the threads are. Tokens say who of the holders came first: a shared claim counts those before it
- * against its own number of permits.
+ * <p>A holder enters <em>after</em> its grant is known and leaves <em>before</em> its release is sent: then a correct
+ * backend never fails the check, however slow the threads are. Fencing tokens order the holders: a shared claim counts
+ * the earlier ones against its own permit limit.
  */
 public final class Occupancy {
 
     private static final VarHandle LONGS = MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.nativeOrder());
 
-    /** Indexes into the memory. */
+    /** Offsets into the shared memory. */
     private static final int MUTEX = 0;
 
     private static final int TURNS = 8;
@@ -39,7 +39,7 @@ public final class Occupancy {
 
     private static final int SIZE = TOKENS_OF_READERS + 100 * Long.BYTES;
 
-    /** Which build of the library this process runs: where its classes came from. */
+    /** Identifies the build of the library that this process runs, by the location of its classes. */
     private static final long BUILD = String.valueOf(
                     LockGrant.class.getProtectionDomain().getCodeSource())
             .hashCode();
@@ -53,15 +53,15 @@ public final class Occupancy {
         this.memory = memory;
     }
 
-    /** Returns a lock without holders, for this process only. */
+    /** Returns an empty occupancy for the threads of this process. */
     public static Occupancy ofThisProcess() {
         return new Occupancy(ByteBuffer.allocateDirect(SIZE));
     }
 
     /**
-     * Returns the lock of all processes that name the same file.
+     * Returns the occupancy shared by all processes that use the same file.
      *
-     * @param file created if it does not exist
+     * @param file the file to map; created if it does not exist
      * @throws IOException if it cannot be mapped
      */
     public static Occupancy in(Path file) throws IOException {
@@ -77,10 +77,11 @@ public final class Occupancy {
     }
 
     /**
-     * Notes that a holder begins to work.
+     * Records that a holder enters its critical section.
      *
-     * @param grant its grant
-     * @throws AssertionError if it should not have the lock beside the others, or its token is not greater than those before
+     * @param grant the holder's grant
+     * @throws AssertionError if the holder conflicts with the current ones, or its token is not greater than earlier
+     *     tokens
      */
     public void enter(LockGrant grant) {
         LockClaim claim = grant.claim();
@@ -114,7 +115,7 @@ public final class Occupancy {
         }
     }
 
-    /** Returns how many holders of this process came after one of a process that runs another build of the library. */
+    /** Returns how many holders in this process followed a holder that runs another build of the library. */
     int handOvers() {
         lock();
         try {
@@ -125,9 +126,9 @@ public final class Occupancy {
     }
 
     /**
-     * Notes that a holder has ended its work.
+     * Records that a holder leaves its critical section.
      *
-     * @param grant its grant
+     * @param grant the holder's grant
      */
     public void leave(LockGrant grant) {
         boolean writes = grant.claim().mode() == LockMode.EXCLUSIVE;

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Time that a test moves: a clock, and a timer whose tasks run on the thread that moves it, in the order in which they
- * are due.
+ * A clock and a scheduler that a test advances manually. Scheduled tasks run on the thread that advances the time, in
+ * the order in which they are due.
  *
  * <pre>{@code
  * VirtualTime time = new VirtualTime();
@@ -32,33 +32,33 @@ public final class VirtualTime extends AbstractExecutorService implements Schedu
     private long scheduled;
     private boolean shutdown;
 
-    /** Starts now, by {@link System#nanoTime()}. */
+    /** Creates a clock that starts at the current {@link System#nanoTime()}. */
     public VirtualTime() {
         this(System.nanoTime());
     }
 
     /**
-     * Starts at a reading, which may be negative and may be about to overflow.
+     * Creates a clock that starts at the given value, which may be negative or about to overflow.
      *
-     * @param nanoTime the first reading
+     * @param nanoTime the initial time in nanoseconds
      */
     public VirtualTime(long nanoTime) {
         this.origin = nanoTime;
     }
 
     /**
-     * The clock.
+     * Returns the current virtual time.
      *
-     * @return a reading to be compared by subtraction only
+     * @return nanoseconds; compare values only by subtraction, as with {@link System#nanoTime()}
      */
     public synchronized long nanoTime() {
         return origin + elapsed;
     }
 
     /**
-     * Moves time and runs what becomes due, also what these tasks schedule within that time.
+     * Advances the time and runs the tasks that become due, including those that they schedule within that time.
      *
-     * @param time how far, not negative
+     * @param time how far to advance; not negative
      */
     public void advance(Duration time) {
         long until;
@@ -71,9 +71,9 @@ public final class VirtualTime extends AbstractExecutorService implements Schedu
     }
 
     /**
-     * How many tasks wait for their time.
+     * Returns the number of scheduled tasks that have not run yet.
      *
-     * @return without those that were cancelled
+     * @return the number of tasks, excluding cancelled ones
      */
     public synchronized int pending() {
         return tasks.size();
@@ -89,7 +89,7 @@ public final class VirtualTime extends AbstractExecutorService implements Schedu
         return tasks.poll();
     }
 
-    /** Runs it here and now. */
+    /** Runs the command immediately on the calling thread. */
     @Override
     public void execute(Runnable command) {
         command.run();
@@ -113,13 +113,13 @@ public final class VirtualTime extends AbstractExecutorService implements Schedu
         return task;
     }
 
-    /** Not offered: nothing in a lock happens at a fixed rate. */
+    /** Not supported: locks schedule nothing at a fixed rate. */
     @Override
     public ScheduledFuture<?> scheduleAtFixedRate(Runnable command, long initialDelay, long period, TimeUnit unit) {
         throw new UnsupportedOperationException("Schedule the next run at the end of each");
     }
 
-    /** Not offered: see {@link #scheduleAtFixedRate}. */
+    /** Not supported: see {@link #scheduleAtFixedRate}. */
     @Override
     public ScheduledFuture<?> scheduleWithFixedDelay(Runnable command, long initialDelay, long delay, TimeUnit unit) {
         throw new UnsupportedOperationException("Schedule the next run at the end of each");

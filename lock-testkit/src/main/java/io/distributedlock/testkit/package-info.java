@@ -1,4 +1,4 @@
-/** Tools for tests around locks: a checker of histories, a backend with faults, time in the hand of a test. */
+/** Test utilities for locks: a history checker, a fault-injecting backend, and virtual time. */
 @NullMarked
 package io.distributedlock.testkit;
 

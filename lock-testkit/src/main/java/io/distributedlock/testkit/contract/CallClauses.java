@@ -24,7 +24,7 @@ abstract class CallClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("holds its lock on every thread that works for it, and nowhere else")
+    @DisplayName("holds its lock on every thread that runs its work, and on no other")
     void holdsItsLockWhereverItWorks() throws Exception {
         LockCall call = one.startCall(List.of(both.request()));
         Lease lease = both.answer(call.granted()).leases().get(0);
@@ -45,7 +45,7 @@ abstract class CallClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("waits for its turn without a thread, and gets a greater token")
+    @DisplayName("waits without blocking a thread, and gets a greater token")
     void waitsWithoutAThread() throws Exception {
         Lease before = two.acquire(both.request());
         CompletableFuture<LeaseGroup> waiting =
@@ -77,7 +77,7 @@ abstract class CallClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("gives back what it has when one of its locks is not to be had")
+    @DisplayName("releases the locks it holds when another of its locks is unavailable")
     void takesAllOrNone() throws Exception {
         Lease lease = two.acquire(both.request());
         LockRequest free = LockRequest.of(" before " + name);

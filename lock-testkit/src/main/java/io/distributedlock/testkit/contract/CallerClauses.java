@@ -27,7 +27,7 @@ abstract class CallerClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("and is interrupted gets an exception, keeps its flag and leaves nothing behind")
+    @DisplayName("and is interrupted gets an exception, keeps its interrupt flag and leaves nothing behind")
     void isInterrupted() throws Exception {
         Lease lease = two.acquire(both.request());
         CompletableFuture<Thread> caller = new CompletableFuture<>();
@@ -48,7 +48,7 @@ abstract class CallerClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("gives up when its wait time is over, not earlier, and never wins later")
+    @DisplayName("times out when its wait time has elapsed, not earlier, and is never granted the lock later")
     void timesOut() throws Exception {
         Duration waitTime = Duration.ofSeconds(1);
         Lease lease = two.acquire(both.request());
@@ -67,7 +67,7 @@ abstract class CallerClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("has its own wait time, also beside other callers of the same instance")
+    @DisplayName("has its own wait time, independent of other callers on the same instance")
     void hasItsOwnWaitTime() throws Exception {
         Lease lease = two.acquire(both.request());
         CompletableFuture<Lease> patient =
@@ -84,7 +84,7 @@ abstract class CallerClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("is not kept waiting when it does not want to wait")
+    @DisplayName("fails immediately if its wait time is zero")
     void doesNotWait() throws Exception {
         Lease lease = two.acquire(both.request());
 
@@ -109,7 +109,7 @@ abstract class CallerClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("and sets a time-out on its future, or on what follows from it, leaves nothing behind")
+    @DisplayName("and sets a timeout on its future, or on a dependent one, leaves nothing behind")
     void setsATimeOut() {
         Lease lease = two.acquire(both.request());
         LockRequest patient = both.request().waitTime(Duration.ofDays(1));
@@ -129,7 +129,7 @@ abstract class CallerClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("may do so in a callback, however many others do")
+    @DisplayName("may block in a callback, however many others do")
     void waitsInACallback() throws Exception {
         CompletableFuture<?>[] callers = IntStream.range(0, 80)
                 .mapToObj(caller -> one.acquireAsync(both.request(caller)).thenAccept(outer -> {
@@ -144,7 +144,7 @@ abstract class CallerClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("gets the lock in turn with all others, of its instance and of another, one at a time")
+    @DisplayName("gets the lock exclusively and in turn with the other callers on both instances")
     void getsItsTurn() throws Exception {
         Turns turns = new Turns(both);
         List<CompletableFuture<Boolean>> callers = new ArrayList<>();

@@ -28,12 +28,12 @@ abstract class Clauses {
         name = scene.name;
     }
 
-    /** For clauses about leases that end one by one. */
+    /** Skips the clause unless each lock has its own TTL. */
     void assumeLeasePerLock() {
         assumeTrue(scene.fixture.hasLeasePerLock(), "locks of this store live as long as the client's session");
     }
 
-    /** For clauses about the order of claims that wait. */
+    /** Skips the clause unless the store has a FIFO queue. */
     void assumeFairQueue() {
         assumeTrue(scene.fixture.hasFairQueue(), "this store has no queue");
     }

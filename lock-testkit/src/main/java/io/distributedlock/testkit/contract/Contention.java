@@ -19,8 +19,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Threads of two clients take turns at a lock. They do not renew, and a grant that was handed over is valid for a second or two only.
- * So a stalled thread may find its grant expired, which is no fault of the store.
+ * Threads of two clients contend for a lock. They do not renew, and a grant that was handed over is valid for only a
+ * second or two. A stalled thread may therefore find its grant expired, which is not the store's fault.
  */
 @SuppressWarnings("ThreadPriorityCheck") // a holder yields, so that a second one would get its chance
 final class Contention {
@@ -50,7 +50,7 @@ final class Contention {
         assertThat(history.size()).isEqualTo(scene.fixture.criticalSections());
     }
 
-    /** @param permits for readers, 0 = no limit */
+    /** @param permits the limit for readers; 0 = no limit */
     void ofReadersAndWriters(int permits) {
         Occupancy occupancy = Occupancy.ofThisProcess();
         run(

@@ -24,7 +24,7 @@ abstract class DeadlockClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("end for one of them, and the other goes on")
+    @DisplayName("are resolved: one fails, and the other proceeds")
     void endForOneOfThem() throws Exception {
         assumeTrue(both.fixture.hasFairQueue(), "this store does not show who waits");
         for (int round = 0; round < ROUNDS; round++) {
@@ -37,7 +37,7 @@ abstract class DeadlockClauses extends ManagerClauses {
         }
     }
 
-    /** Says whether it got both locks. */
+    /** Returns whether the call acquired both locks. */
     private CompletableFuture<Boolean> takeBoth(LockEngine engine, int outer, int inner, CyclicBarrier bothHoldOne) {
         Duration longerThanTheTest = Duration.ofHours(1);
         LockRequest next = both.request(inner).waitTime(longerThanTheTest);

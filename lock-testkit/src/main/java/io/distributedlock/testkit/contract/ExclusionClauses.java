@@ -14,7 +14,7 @@ abstract class ExclusionClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("keeps out all others while it is held")
+    @DisplayName("excludes all others while it is held")
     void excludes() {
         LockGrant grant = scene.grant(one, scene.claim());
 
@@ -25,7 +25,7 @@ abstract class ExclusionClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("does not keep out those who want another name")
+    @DisplayName("does not block locks with other names")
     void namesAreIndependent() {
         scene.grant(one, scene.claim(name));
         scene.grant(two, scene.claim(name + "2"));
@@ -33,7 +33,7 @@ abstract class ExclusionClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("never has two holders, and tokens in the order of time, under real contention of two clients")
+    @DisplayName("never has two holders, and has increasing tokens, when two clients contend for it")
     void excludesUnderContention() {
         new Contention(scene).ofWriters();
     }

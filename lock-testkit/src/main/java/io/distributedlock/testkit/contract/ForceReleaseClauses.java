@@ -17,7 +17,7 @@ abstract class ForceReleaseClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("takes the lock from its holder and answers a token above its")
+    @DisplayName("revokes the lock and returns a token greater than the holder's")
     void takesTheLock() {
         LockGrant grant = scene.grant(one, scene.claim());
 
@@ -30,7 +30,7 @@ abstract class ForceReleaseClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("gives the lock to the next waiter, with a token above its answer")
+    @DisplayName("grants the lock to the next waiter, with a token greater than the returned one")
     void movesTheQueue() {
         scene.grant(one, scene.claim());
         CompletableFuture<Optional<LockGrant>> waiting = scene.queue(two, scene.patient());
@@ -41,7 +41,7 @@ abstract class ForceReleaseClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("of a free lock answers a token above the last")
+    @DisplayName("of a free lock returns a token greater than the last one")
     void ofAFreeLock() {
         LockGrant grant = scene.grant(one, scene.claim());
         scene.release(one, grant.claim());

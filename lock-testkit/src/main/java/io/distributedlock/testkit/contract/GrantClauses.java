@@ -17,7 +17,7 @@ abstract class GrantClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("have tokens that only grow, among all instances, also after the store has lost its data")
+    @DisplayName("have strictly increasing tokens across all instances, even after the store has lost its data")
     void haveGrowingTokens() throws Exception {
         int grants = Integer.getInteger("contract.grants", both.fixture.criticalSections());
         Turns turns = new Turns(both);

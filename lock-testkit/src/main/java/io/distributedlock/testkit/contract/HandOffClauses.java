@@ -23,7 +23,7 @@ abstract class HandOffClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("is a new grant: a greater token, and the lease before is dead")
+    @DisplayName("is a new grant with a greater token, and ends the previous lease")
     void isANewGrant() throws Exception {
         Lease before = one.acquireAsync(both.request()).join();
         List<CompletableFuture<Lease>> waiting = IntStream.range(0, 3)
@@ -46,7 +46,7 @@ abstract class HandOffClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("gives the lock to another instance in its turn, however many of this one want it")
+    @DisplayName("does not starve another instance, however many local callers are waiting")
     void letsOthersHaveTheirTurn() throws Exception {
         AtomicBoolean enough = new AtomicBoolean();
         Turns turns = new Turns(both);
@@ -75,7 +75,7 @@ abstract class HandOffClauses extends ManagerClauses {
 
     @Tag("timing")
     @Test
-    @DisplayName("is never one of a grant that the store gave up: who waits gets another, when it is free again")
+    @DisplayName("never passes on a lost grant: the waiter gets a new one when the lock is free again")
     void isNotOfALostGrant() throws Exception {
         Duration patient = both.fixture.patience().multipliedBy(4);
         try (LockEngine handingOn = both.handingOn()) {

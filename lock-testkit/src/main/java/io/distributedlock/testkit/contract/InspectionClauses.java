@@ -18,7 +18,7 @@ abstract class InspectionClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("shows no holder and no waiter at a free lock")
+    @DisplayName("shows no holder and no waiter for a free lock")
     void showsAFreeLock() {
         LockInfo info = scene.answer(one.inspect(name));
 
@@ -28,7 +28,7 @@ abstract class InspectionClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("shows the holder, to every client")
+    @DisplayName("shows the holder to every client")
     void showsTheHolder() {
         LockGrant grant = scene.grant(one, scene.claim());
 
@@ -44,7 +44,7 @@ abstract class InspectionClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("shows how many wait")
+    @DisplayName("shows the number of waiters")
     void showsWaiters() {
         assumeFairQueue();
         scene.grant(one, scene.claim());
@@ -55,7 +55,7 @@ abstract class InspectionClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("of the store itself tells how long it took")
+    @DisplayName("of the store itself reports its latency")
     void checks() {
         BackendStatus status = scene.answer(one.check());
 

@@ -19,10 +19,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.awaitility.core.ThrowingRunnable;
 
-/** Two instances of an application, as far as the store can tell, and threads of theirs. */
+/** Two application instances that share a store, and threads to run calls on them. */
 final class Instances implements AutoCloseable {
 
-    /** The default, and with it the length of each range of tokens less one. */
+    /** The default, which is also the size of each token range minus one. */
     private static final int LOCAL_HAND_OFFS = 64;
 
     final BackendFixture fixture;
@@ -37,12 +37,12 @@ final class Instances implements AutoCloseable {
         this.two = describe("two", fixture.two()).build();
     }
 
-    /** One more over the client of the first, to be closed by the test. */
+    /** Another engine on the first client, with a lock-delay. The test must close it. */
     LockEngine delaying(Duration lockDelay) {
         return describe("delaying", fixture.one()).lockDelay(lockDelay).build();
     }
 
-    /** As {@link #delaying}; what it holds may pass between its callers for as long as any test lasts. */
+    /** Like {@link #delaying}, but local hand-offs may continue for longer than any test lasts. */
     LockEngine handingOn() {
         return describe("handing on", fixture.one())
                 .localHandOffs(LOCAL_HAND_OFFS)
@@ -50,14 +50,14 @@ final class Instances implements AutoCloseable {
                 .build();
     }
 
-    /** As {@link #delaying}; what it holds is renewed often, and so soon known to be lost. */
+    /** Like {@link #delaying}, but renews often, so that it detects a loss quickly. */
     LockEngine withShortLeases() {
         return describe("with short leases", fixture.one())
                 .leaseTime(fixture.shortLease())
                 .build();
     }
 
-    /** The least token that no caller of this lease's instance can have got by a local hand-off. */
+    /** The smallest token that no caller on this lease's instance can have received by a local hand-off. */
     long firstTokenAfter(Lease lease) {
         return lease.fencingToken() + LOCAL_HAND_OFFS + 1;
     }
@@ -75,7 +75,7 @@ final class Instances implements AutoCloseable {
         return LockRequest.of(name);
     }
 
-    /** For one of many names. */
+    /** A request for one of many numbered locks. */
     LockRequest request(int number) {
         return LockRequest.of(name + "-" + number);
     }
@@ -100,7 +100,7 @@ final class Instances implements AutoCloseable {
         return answer;
     }
 
-    /** What another thread says, or throws. */
+    /** Waits for the result of another thread, or throws its exception. */
     <T> T answer(CompletableFuture<T> future) throws Exception {
         try {
             return future.get(fixture.patience().multipliedBy(12).toNanos(), TimeUnit.NANOSECONDS);
@@ -114,7 +114,7 @@ final class Instances implements AutoCloseable {
         }
     }
 
-    /** Lets real time pass: leases end by the clock of the store, which no test can move. */
+    /** Waits in real time, because leases expire by the store's clock, which a test cannot advance. */
     void lets(Duration pass) {
         await().pollDelay(pass).atMost(pass.plus(fixture.timeout())).until(() -> true);
     }
@@ -125,7 +125,7 @@ final class Instances implements AutoCloseable {
                 .untilAsserted(assertion);
     }
 
-    /** As far as one can see. */
+    /** Waits until a caller is queued, as far as the store shows it. */
     void awaitWaiter() {
         if (fixture.hasFairQueue()) {
             eventually(() -> assertThat(one.inspect(name).waiters()).isNotEmpty());
@@ -139,7 +139,7 @@ final class Instances implements AutoCloseable {
                 assertThat(Scene.leftovers(fixture)).as("left in the store").isEmpty());
     }
 
-    /** Whatever a test leaves open is given back by the shutdown of its instance, and nothing may be left then. */
+    /** Shuts both instances down, which releases any open leases, and checks that nothing is left in the store. */
     @Override
     public void close() throws Exception {
         try (BackendFixture closing = fixture) {

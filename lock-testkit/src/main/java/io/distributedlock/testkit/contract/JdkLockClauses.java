@@ -21,7 +21,7 @@ abstract class JdkLockClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("says so when it was lost, and can be locked anew by the same thread")
+    @DisplayName("reports a loss, and can be locked again by the same thread")
     void recoversFromALoss() throws Exception {
         try (LockEngine engine = both.withShortLeases()) {
             Lock lock = engine.asLock(name);
@@ -40,7 +40,7 @@ abstract class JdkLockClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("is not lost to those behind when its thread is interrupted while it waits")
+    @DisplayName("keeps a waiting thread's queue position when the thread is interrupted")
     void keepsItsPlace() throws Exception {
         assumeTrue(both.fixture.hasFairQueue(), "this store has no queue");
         Lease before = two.acquire(both.request());

@@ -18,7 +18,7 @@ abstract class LaterVersionClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("keeps all others out, and is seen by them")
+    @DisplayName("excludes all others, and is visible to them")
     void keepsOthersOut() throws Exception {
         Optional<AutoCloseable> foreign = scene.fixture.holdAsLaterVersion(name);
         assumeTrue(foreign.isPresent(), "this fixture cannot write past the backend");
@@ -31,7 +31,7 @@ abstract class LaterVersionClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("leaves the lock to those who waited for it")
+    @DisplayName("leaves the lock to the waiting claims")
     void leavesTheLock() throws Exception {
         Optional<AutoCloseable> foreign = scene.fixture.holdAsLaterVersion(name);
         assumeTrue(foreign.isPresent(), "this fixture cannot write past the backend");

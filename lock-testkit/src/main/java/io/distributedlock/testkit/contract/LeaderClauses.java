@@ -53,7 +53,7 @@ abstract class LeaderClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("is one of them, until it steps down for the next")
+    @DisplayName("is exactly one of them, until it steps down and another takes over")
     void stepsDown() {
         first.close();
         first = candidate(one); // a short lease could expire before it steps down
@@ -75,7 +75,7 @@ abstract class LeaderClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("is another one when the store has forgotten it")
+    @DisplayName("is replaced when the store has lost its lock")
     void isFollowed() throws Exception {
         first.start();
         both.eventually(() -> assertThat(first.isLeader(name)).isTrue());

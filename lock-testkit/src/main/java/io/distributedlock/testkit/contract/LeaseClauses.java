@@ -27,7 +27,7 @@ abstract class LeaseClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("keeps out the other instance until it is closed")
+    @DisplayName("excludes the other instance until it is closed")
     void excludes() throws Exception {
         try (Lease lease = one.acquire(both.request())) {
             assertThat(lease.isHeld()).isTrue();
@@ -83,7 +83,7 @@ abstract class LeaseClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("of several locks is all or none")
+    @DisplayName("on several locks is all or nothing")
     void ofSeveral() {
         List<LockRequest> requests = List.of(LockRequest.of(name + "-2"), LockRequest.of(name + "-1"));
         Lease other = two.acquire(LockRequest.of(name + "-2"));
@@ -104,7 +104,7 @@ abstract class LeaseClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("that was closed leaves nothing, however many names there were")
+    @DisplayName("that was closed leaves nothing behind, however many names were used")
     void manyNames() throws Exception {
         int threads = 8;
         int names = both.fixture.manyNames() / threads;
@@ -126,7 +126,7 @@ abstract class LeaseClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("that is open when its instance shuts down is given back")
+    @DisplayName("that is open when its instance shuts down is released")
     void isGivenBackAtShutdown() {
         Lease open = one.acquire(both.request());
 
@@ -138,7 +138,7 @@ abstract class LeaseClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("does not count the time that a slow reply took as remaining, after its grant or a renewal")
+    @DisplayName("does not count the delay of a reply as remaining time, after its grant or a renewal")
     void remainingExcludesASlowReply() throws Exception {
         assumeTrue(both.fixture.canDelayAnswers(), "answers of this store cannot be delayed");
         Duration leaseTime = both.fixture.patience();

@@ -6,8 +6,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 
 /**
- * What every {@link io.distributedlock.spi.LockBackend} keeps, the hardest clauses first. Extend it, connect, and add
- * nothing:
+ * The contract tests that every {@link io.distributedlock.spi.LockBackend} must pass, with the hardest tests
+ * (<i>clauses</i>) first. Extend this class and provide a fixture:
  *
  * <pre>{@code
  * class MyLockBackendTest extends LockBackendContract {
@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Nested;
  * }
  * }</pre>
  *
- * <p>What a store cannot do, as its fixture says, is shown as skipped. After each test whatever it sent
- * is released, and nothing may be left in the store. Clauses with the tag {@code timing} wait for real leases to pass, and need a
+ * <p>Clauses that the fixture does not support are reported as skipped. After each test, all its claims are released,
+ * and nothing may be left in the store. Clauses with the tag {@code timing} wait for real leases to expire, and need a
  * machine that does not stall meanwhile.
  */
 @SuppressWarnings("ClassCanBeStatic") // nested tests share the scene of their outer instance
@@ -28,13 +28,13 @@ public abstract class LockBackendContract {
 
     private Scene scene;
 
-    /** Made by JUnit, for each test. */
+    /** Called by JUnit for each test. */
     protected LockBackendContract() {}
 
     /**
      * Connects two clients to the store.
      *
-     * @return a fixture for one test; it is closed after it
+     * @return a fixture for one test, which is closed after the test
      * @throws Exception if the store cannot be reached: the test fails
      */
     protected abstract BackendFixture newFixture() throws Exception;
@@ -105,7 +105,7 @@ public abstract class LockBackendContract {
     }
 
     @Nested
-    @DisplayName("The same holder asking again")
+    @DisplayName("A repeated claim of the same holder")
     class SameHolder extends SameHolderClauses {
         SameHolder() {
             super(LockBackendContract.this::scene);
@@ -145,7 +145,7 @@ public abstract class LockBackendContract {
     }
 
     @Nested
-    @DisplayName("A name that is taken for longer than its holder needs it")
+    @DisplayName("A lock that is kept for longer than its holder needs it")
     class Keep extends KeepClauses {
         Keep() {
             super(LockBackendContract.this::scene);

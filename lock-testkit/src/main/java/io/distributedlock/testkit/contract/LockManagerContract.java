@@ -6,24 +6,24 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 
 /**
- * What applications get from the engine over a backend: run it for each backend, beside {@link LockBackendContract}. Two
- * instances of an application share the store of the fixture.
+ * The contract tests for the engine running on a backend, from the application's point of view. Run them for each
+ * backend, in addition to {@link LockBackendContract}. Two application instances share the fixture's store.
  *
- * <p>For longer runs, system properties set how often two clauses repeat what they do: {@code contract.grants} (by default
- * {@link BackendFixture#criticalSections()}) and {@code contract.deadlocks} (1).
+ * <p>For longer runs, system properties set the number of iterations of two clauses: {@code contract.grants} (by
+ * default {@link BackendFixture#criticalSections()}) and {@code contract.deadlocks} (1).
  */
 @SuppressWarnings("ClassCanBeStatic") // nested tests share the instances of their outer instance
 public abstract class LockManagerContract {
 
     private Instances instances;
 
-    /** Made by JUnit, for each test. */
+    /** Called by JUnit for each test. */
     protected LockManagerContract() {}
 
     /**
      * Connects two clients to the store.
      *
-     * @return a fixture for one test; it is closed after it
+     * @return a fixture for one test, which is closed after the test
      * @throws Exception if the store cannot be reached: the test fails
      */
     protected abstract BackendFixture newFixture() throws Exception;
@@ -59,7 +59,7 @@ public abstract class LockManagerContract {
     }
 
     @Nested
-    @DisplayName("A call of no thread")
+    @DisplayName("An asynchronous call")
     class Calls extends CallClauses {
         Calls() {
             super(LockManagerContract.this::instances);
@@ -75,7 +75,7 @@ public abstract class LockManagerContract {
     }
 
     @Nested
-    @DisplayName("A lock in the JDK's shape")
+    @DisplayName("A java.util.concurrent Lock")
     class JdkLocks extends JdkLockClauses {
         JdkLocks() {
             super(LockManagerContract.this::instances);
@@ -83,7 +83,7 @@ public abstract class LockManagerContract {
     }
 
     @Nested
-    @DisplayName("A read/write lock")
+    @DisplayName("A read-write lock")
     class ReadWriteLocks extends ReadWriteClauses {
         ReadWriteLocks() {
             super(LockManagerContract.this::instances);
@@ -99,7 +99,7 @@ public abstract class LockManagerContract {
     }
 
     @Nested
-    @DisplayName("Calls that wait for each other")
+    @DisplayName("Deadlocks between two calls")
     class Deadlocks extends DeadlockClauses {
         Deadlocks() {
             super(LockManagerContract.this::instances);

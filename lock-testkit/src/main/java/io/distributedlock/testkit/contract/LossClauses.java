@@ -16,15 +16,15 @@ import org.junit.jupiter.api.Test;
 
 abstract class LossClauses extends ManagerClauses {
 
-    /** A lease may end so much early: the wall clock, which can end it too, shows whole milliseconds. */
-    private static final Duration WALL_CLOCK_GRAIN = Duration.ofMillis(1);
+    /** A lease may end this much early: the wall clock, which can also end it, has millisecond resolution. */
+    private static final Duration WALL_CLOCK_RESOLUTION = Duration.ofMillis(1);
 
     LossClauses(Supplier<Instances> instances) {
         super(instances);
     }
 
     @Test
-    @DisplayName("is noticed at the next renewal: it is not held, and its holder is told")
+    @DisplayName("is detected at the next renewal: it is no longer held, and its holder is notified")
     void isNoticed() throws Exception {
         Lease lease = one.acquire(both.shortLease());
         CompletableFuture<Boolean> heldWhenTold =
@@ -42,7 +42,7 @@ abstract class LossClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("takes nothing from the next holder when it is closed")
+    @DisplayName("does not affect the next holder when it is closed")
     void harmsNobody() throws Exception {
         Lease stale = one.acquire(both.shortLease());
         both.fixture.expire(name);
@@ -57,7 +57,7 @@ abstract class LossClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("keeps the others out for the lock-delay: its holder may not know yet")
+    @DisplayName("blocks others for the lock-delay, because its holder may not know yet")
     void keepsTheLockDelay() throws Exception {
         Duration time = both.fixture.shortLease();
         try (LockEngine delaying = both.delaying(time)) {
@@ -68,7 +68,7 @@ abstract class LossClauses extends ManagerClauses {
             both.answer(both.elsewhere(() -> two.acquire(both.request())));
 
             assertThat(Duration.ofNanos(System.nanoTime() - before))
-                    .isGreaterThanOrEqualTo(time.multipliedBy(2).minus(WALL_CLOCK_GRAIN));
+                    .isGreaterThanOrEqualTo(time.multipliedBy(2).minus(WALL_CLOCK_RESOLUTION));
         }
     }
 }

@@ -19,7 +19,7 @@ abstract class PermitClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("has as many holders as permits, over all clients, and no more")
+    @DisplayName("has as many holders as permits across all clients, and no more")
     void hasAsManyHoldersAsPermits() {
         hold(one, 3);
         hold(two, 3);
@@ -30,7 +30,7 @@ abstract class PermitClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("goes to a waiter at once when a permit is given back, by whichever client")
+    @DisplayName("is granted to a waiter as soon as any client releases a permit")
     void wakesAWaiter() {
         LockClaim first = hold(one, 2);
         hold(two, 2);
@@ -43,7 +43,7 @@ abstract class PermitClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("counts right when a permit is given back twice, or was never had")
+    @DisplayName("counts correctly when a permit is released twice, or was never held")
     void countsAReleaseOnce() {
         LockClaim first = hold(one, 2);
         hold(two, 2);
@@ -57,7 +57,7 @@ abstract class PermitClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("counts each claim against its own number of permits")
+    @DisplayName("counts each claim against its own permit limit")
     void countsAgainstTheOwnNumber() {
         LockClaim first = hold(one, 4);
         LockClaim second = hold(two, 4);
@@ -80,7 +80,7 @@ abstract class PermitClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("is exclusive when no permit is taken, and has no permit while it is exclusive")
+    @DisplayName("can be held exclusively only while no permit is held, and then grants none")
     void excludesWriters() {
         LockClaim permit = hold(one, 5);
         assertThat(scene.ask(two, scene.claim())).isEmpty();
@@ -92,7 +92,7 @@ abstract class PermitClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("gets the permit of a dead holder back when its lease is over")
+    @DisplayName("reclaims the permit of a dead holder when its lease expires")
     void getsThePermitOfADeadHolderBack() {
         assumeLeasePerLock();
         Duration lease = scene.fixture.shortLease();
@@ -105,7 +105,7 @@ abstract class PermitClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("never has too many holders, under real contention of two clients")
+    @DisplayName("never has too many holders when two clients contend for it")
     void limitsHoldersUnderContention() {
         new Contention(scene).ofReadersAndWriters(3);
     }

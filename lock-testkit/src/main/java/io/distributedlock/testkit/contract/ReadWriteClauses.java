@@ -44,7 +44,7 @@ abstract class ReadWriteClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("has readers of all instances at a time, and no writer beside them")
+    @DisplayName("admits concurrent readers from all instances, but no writer with them")
     void hasReadersTogether() throws Exception {
         lock.readLock().lock();
         assertThat(canRead(lock)).isTrue();
@@ -55,7 +55,7 @@ abstract class ReadWriteClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("has one writer, and no reader beside it")
+    @DisplayName("admits one writer, and no reader with it")
     void hasOneWriter() throws Exception {
         lock.writeLock().lock();
 
@@ -65,7 +65,7 @@ abstract class ReadWriteClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("refuses a reader that wants to write at once, and lets it read on")
+    @DisplayName("rejects an upgrade from read to write immediately, and keeps the read lock")
     void refusesToWaitForItself() throws Exception {
         lock.readLock().lock();
 
@@ -80,7 +80,7 @@ abstract class ReadWriteClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("lets a writer read, and is free after as many unlocks as locks of both sides")
+    @DisplayName("lets a writer read, and is free once every read and write hold is unlocked")
     void letsAWriterRead() throws Exception {
         lock.writeLock().lock();
         lock.readLock().lock();
@@ -95,7 +95,7 @@ abstract class ReadWriteClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("is unlocked on the side that the thread has locked, and on no other")
+    @DisplayName("can be unlocked only in the mode in which the thread locked it")
     void unlocksOneSide() throws Exception {
         lock.readLock().lock();
 
@@ -127,7 +127,7 @@ abstract class ReadWriteClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("shows who reads and who waits to write")
+    @DisplayName("shows its readers and waiting writers")
     void showsReadersAndWriters() throws Exception {
         both.answer(one.acquireAsync(both.request().shared()));
         both.answer(two.acquireAsync(both.request().shared()));
@@ -146,7 +146,7 @@ abstract class ReadWriteClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("is taken once, for writing, by a group that wants both sides")
+    @DisplayName("is acquired once, for writing, by a group that requests both modes")
     void isTakenOnceByAGroup() {
         LockRequest write = both.request();
 
@@ -159,7 +159,7 @@ abstract class ReadWriteClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("passes from its last reader to the writer that waits, before later readers")
+    @DisplayName("passes from its last reader to the waiting writer, ahead of later readers")
     void passesInOrder() throws Exception {
         Lease reader = both.answer(one.acquireAsync(both.request().shared()));
         CompletableFuture<Lease> writer = two.acquireAsync(both.request());

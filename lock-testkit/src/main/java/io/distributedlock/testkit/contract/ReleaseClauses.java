@@ -18,7 +18,7 @@ abstract class ReleaseClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("says whether there was a grant, and may be repeated")
+    @DisplayName("reports whether there was a grant, and is idempotent")
     void isIdempotent() {
         LockGrant grant = scene.grant(one, scene.claim());
 
@@ -28,7 +28,7 @@ abstract class ReleaseClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("frees the lock for all clients at once")
+    @DisplayName("frees the lock for all clients immediately")
     void frees() {
         LockGrant grant = scene.grant(one, scene.claim());
         scene.release(one, grant.claim());
@@ -40,7 +40,7 @@ abstract class ReleaseClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("repeated late takes nothing from the next holder")
+    @DisplayName("that is retried late does not affect the next holder")
     void repeatedLate() {
         LockGrant grant = scene.grant(one, scene.claim());
         scene.release(one, grant.claim());
@@ -52,7 +52,7 @@ abstract class ReleaseClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("with a claim behind it gives the lock to that claim")
+    @DisplayName("with a follow-up claim grants the lock to that claim")
     void letsTheNextFollow() {
         LockGrant grant = scene.grant(one, scene.claim());
         LockClaim next = scene.claim();
@@ -67,7 +67,7 @@ abstract class ReleaseClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("with a claim behind it gives the lock to who came first")
+    @DisplayName("with a follow-up claim lets earlier waiters go first")
     void letsOthersGoFirst() {
         assumeFairQueue();
         LockGrant grant = scene.grant(one, scene.claim());

@@ -41,7 +41,7 @@ abstract class SemaphoreClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("lets in as many callers of all instances as it has permits, and no more")
+    @DisplayName("admits as many callers across all instances as it has permits, and no more")
     void letsInAsManyAsPermits() throws Exception {
         Set<Lease> inside = new CopyOnWriteArraySet<>();
         AtomicInteger most = new AtomicInteger();
@@ -53,7 +53,7 @@ abstract class SemaphoreClauses extends ManagerClauses {
                 try (Lease lease =
                         engine.acquire(permit().waitTime(both.fixture.timeout().multipliedBy(2)))) {
                     inside.add(lease);
-                    // Without leases that expired because the machine stalled.
+                    // Excludes leases that expired because the machine stalled.
                     most.accumulateAndGet(
                             (int) inside.stream().filter(Lease::isHeld).count(), Math::max);
                     full.countDown();
@@ -99,7 +99,7 @@ abstract class SemaphoreClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("gets a permit back from any thread, once")
+    @DisplayName("accepts the release of a permit from any thread, once")
     void getsAPermitBackFromAnyThread() throws Exception {
         Lease permit = one.acquire(both.request().permits(1));
 
@@ -130,12 +130,12 @@ abstract class SemaphoreClauses extends ManagerClauses {
 
     @Tag("timing")
     @Test
-    @DisplayName("lets callers in that wait for a moment only, however many try")
+    @DisplayName("admits callers with very short wait times, however many try")
     void letsImpatientCallersIn() throws Exception {
         int enough = ATTEMPTS * CALLERS / 30;
         int permits = permitsOfImpatientCallers(MOMENT);
         if (permits <= enough && both.fixture.canDelayAnswers()) {
-            // A busy machine adds its own delays. The same in slow motion makes them small.
+            // A busy machine adds delays. Retry with longer times, which makes them insignificant.
             permits = permitsOfImpatientCallers(MOMENT.multipliedBy(4));
         }
         assertThat(permits).isGreaterThan(enough);
@@ -166,7 +166,7 @@ abstract class SemaphoreClauses extends ManagerClauses {
         return permits;
     }
 
-    /** A busy store may not reply in the second that it has beside the wait time. */
+    /** A busy store may not reply within the wait time plus its one second of grace. */
     private boolean isLetIn(LockEngine engine, Duration wait) {
         try {
             Optional<Lease> permit = engine.tryAcquire(permit().waitTime(wait));
@@ -178,7 +178,7 @@ abstract class SemaphoreClauses extends ManagerClauses {
     }
 
     @Test
-    @DisplayName("counts for each caller against its own number of permits")
+    @DisplayName("counts each caller against its own permit limit")
     void countsAgainstTheOwnNumber() throws Exception {
         List<Lease> held = new ArrayList<>();
         for (int i = 0; i < PERMITS; i++) {

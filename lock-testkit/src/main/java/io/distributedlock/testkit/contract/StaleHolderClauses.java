@@ -16,7 +16,7 @@ abstract class StaleHolderClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("takes nothing from the new holder by a late release")
+    @DisplayName("does not affect the new holder with a late release")
     void lateReleaseTakesNothing() throws Exception {
         LockGrant stale = scene.grant(one, scene.claim());
         scene.fixture.expire(name);
@@ -29,7 +29,7 @@ abstract class StaleHolderClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("is told that it does not hold the lock when it renews while another holds it")
+    @DisplayName("cannot renew while another holds the lock")
     void lateRenewalIsRefused() throws Exception {
         LockGrant stale = scene.grant(one, scene.claim());
         scene.fixture.expire(name);
@@ -42,7 +42,7 @@ abstract class StaleHolderClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("does not revive its lost lock by a late renewal")
+    @DisplayName("does not revive its lost lock with a late renewal")
     void lateRenewalDoesNotRevive() throws Exception {
         LockGrant stale = scene.grant(one, scene.claim());
         scene.fixture.expire(name);
@@ -54,7 +54,7 @@ abstract class StaleHolderClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("does not revive a lock it gave back by a late renewal")
+    @DisplayName("does not revive a released lock with a late renewal")
     void renewalAfterReleaseDoesNotRevive() {
         LockGrant stale = scene.grant(one, scene.claim());
         scene.release(one, stale.claim());
@@ -66,7 +66,7 @@ abstract class StaleHolderClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("cannot renew by an old token when the same claim was granted again")
+    @DisplayName("cannot renew with an old token after the same claim was granted again")
     void renewalComparesTheToken() throws Exception {
         LockClaim claim = scene.claim();
         LockGrant stale = scene.grant(one, claim);
@@ -79,7 +79,7 @@ abstract class StaleHolderClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("that never had the lock does not free it by a release")
+    @DisplayName("that never held the lock cannot release it")
     void foreignReleaseFreesNothing() {
         LockGrant grant = scene.grant(one, scene.claim());
 

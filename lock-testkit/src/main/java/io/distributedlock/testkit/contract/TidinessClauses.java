@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 abstract class TidinessClauses extends Clauses {
 
-    /** So many locks are on their way at a time. */
+    /** How many locks are in flight at a time. */
     private static final int WINDOW = 100;
 
     TidinessClauses(Supplier<Scene> scenes) {
@@ -20,7 +20,7 @@ abstract class TidinessClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("of locks that were released, however many names there were")
+    @DisplayName("by released locks, however many names were used")
     void manyNames() {
         int names = scene.fixture.manyNames();
         for (int from = 0; from < names; from += WINDOW) {
@@ -40,7 +40,7 @@ abstract class TidinessClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("of a queue that timed out")
+    @DisplayName("by waiters that timed out")
     void timedOutQueue() {
         Duration waitTime = Duration.ofSeconds(2);
         LockGrant grant = scene.grant(one, scene.claim());
@@ -58,7 +58,7 @@ abstract class TidinessClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("of claims that were withdrawn")
+    @DisplayName("by withdrawn claims")
     void withdrawnQueue() {
         LockGrant grant = scene.grant(one, scene.claim());
         for (int i = 0; i < 20; i++) {
@@ -75,7 +75,7 @@ abstract class TidinessClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("of a holder that died")
+    @DisplayName("by a holder that died")
     void deadHolder() throws Exception {
         scene.grant(one, scene.claim());
 
@@ -85,11 +85,11 @@ abstract class TidinessClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("of a client that was closed while it waited")
+    @DisplayName("by a client that was closed while waiting")
     void closedClient() {
         LockGrant grant = scene.grant(one, scene.claim());
         for (int i = 0; i < 3; i++) {
-            // Not remembered by the scene: a closed client takes nothing back.
+            // Not tracked by the scene, because a closed client cannot release anything.
             assertThat(two.acquire(scene.patient())).isNotDone();
         }
 

@@ -20,7 +20,7 @@ abstract class TokenClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("grow over releases, whichever client asks")
+    @DisplayName("increase across releases, whichever client acquires the lock")
     void growOverReleases() {
         long last = 0;
         for (int i = 0; i < 20; i++) {
@@ -33,7 +33,7 @@ abstract class TokenClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("grow over the end of a dead holder's lease")
+    @DisplayName("increase across the expiry of a dead holder's lease")
     void growOverExpiry() throws Exception {
         LockGrant first = scene.grant(one, scene.claim());
         scene.fixture.expire(name);
@@ -46,7 +46,7 @@ abstract class TokenClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("grow when the lock is handed to a waiter")
+    @DisplayName("increase when the lock is handed to a waiter")
     void growOverHandOff() {
         LockGrant first = scene.grant(one, scene.claim());
         LockClaim waiter = scene.patient();
@@ -62,7 +62,7 @@ abstract class TokenClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("grow over a loss of all data in the store")
+    @DisplayName("increase across the loss of all data in the store")
     void growOverLossOfData() throws Exception {
         assumeTrue(scene.fixture.canLoseData(), "this store does not lose data");
         LockGrant first = scene.grant(one, scene.claim());
@@ -77,7 +77,7 @@ abstract class TokenClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("are positive and fit 53 bits")
+    @DisplayName("are positive and fit in 53 bits")
     void fit() {
         LockGrant grant = scene.grant(one, scene.claim());
 
@@ -86,7 +86,7 @@ abstract class TokenClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("of a reserved range go to no other holder, after a release and after the end of a lease")
+    @DisplayName("in a reserved range go to no other holder, after a release or an expiry")
     void rangesDoNotOverlap() throws Exception {
         LockGrant first = scene.grant(one, scene.claim().withTokens(64));
         scene.release(one, first.claim());

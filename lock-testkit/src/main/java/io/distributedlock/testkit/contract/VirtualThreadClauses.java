@@ -33,7 +33,7 @@ abstract class VirtualThreadClauses extends ManagerClauses {
 
     @Test
     @EnabledForJreRange(min = JRE.JAVA_21)
-    @DisplayName("is never pinned to its carrier, whether it waits or gives back")
+    @DisplayName("is never pinned to its carrier while waiting or releasing")
     void isNeverPinned(@TempDir Path directory) throws Exception {
         lockOnVirtualThreads(); // a class that is initialized on the way would pin
         Path events = directory.resolve("pinned.jfr");

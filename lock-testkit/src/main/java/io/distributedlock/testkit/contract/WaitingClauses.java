@@ -48,7 +48,7 @@ abstract class WaitingClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("ends with the release of the holder")
+    @DisplayName("ends when the holder releases the lock")
     void endsWithTheRelease() {
         LockGrant grant = scene.grant(one, scene.claim());
         LockClaim waiter = scene.patient();
@@ -63,7 +63,7 @@ abstract class WaitingClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("ends with the release of a holder of the same client")
+    @DisplayName("ends when a holder on the same client releases the lock")
     void endsWithTheReleaseOfTheSameClient() {
         LockGrant grant = scene.grant(one, scene.claim());
         CompletableFuture<Optional<LockGrant>> waiting = scene.queue(one, scene.patient());
@@ -74,7 +74,7 @@ abstract class WaitingClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("ends with the lease of a dead holder")
+    @DisplayName("ends when the lease of a dead holder expires")
     void endsWithTheLease() throws Exception {
         Duration lease = scene.fixture.hasLeasePerLock() ? scene.fixture.shortLease() : scene.longLease();
         scene.grant(one, scene.claim().withLeaseTime(lease));
@@ -89,7 +89,7 @@ abstract class WaitingClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("ends within its wait time when the store forgot the holder without a word")
+    @DisplayName("ends within its wait time when the store drops the holder without a notification")
     void endsWhenTheHolderIsForgotten() throws Exception {
         scene.grant(one, scene.claim());
         LockClaim waiter = scene.claim().withWaitTime(scene.fixture.patience());
@@ -102,7 +102,7 @@ abstract class WaitingClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("ends within its wait time when the store lost all its data, the queue too")
+    @DisplayName("ends within its wait time when the store loses all its data, including the queue")
     void endsWhenAllIsLost() throws Exception {
         assumeTrue(scene.fixture.canLoseData(), "this store does not lose data");
         scene.grant(one, scene.claim());
@@ -137,7 +137,7 @@ abstract class WaitingClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("ends in the order of arrival")
+    @DisplayName("ends in FIFO order")
     void isFair() {
         assumeFairQueue();
         LockGrant grant = scene.grant(one, scene.claim());
@@ -159,7 +159,7 @@ abstract class WaitingClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("for one name does not delay another")
+    @DisplayName("for one lock does not delay another lock")
     void blocksNobodyElse() {
         scene.grant(one, scene.claim());
         for (int i = 0; i < 20; i++) {

@@ -19,7 +19,7 @@ abstract class WithdrawalClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("completes its acquire empty")
+    @DisplayName("completes its acquire with an empty result")
     void completesEmpty() {
         scene.grant(one, scene.claim());
         LockClaim waiter = scene.patient();
@@ -31,7 +31,7 @@ abstract class WithdrawalClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("never wins later")
+    @DisplayName("is never granted later")
     void neverWins() {
         LockGrant grant = scene.grant(one, scene.claim());
         LockClaim waiter = scene.patient();
@@ -45,7 +45,7 @@ abstract class WithdrawalClauses extends Clauses {
     }
 
     @RepeatedTest(10)
-    @DisplayName("never wins when it is withdrawn at the moment of its grant")
+    @DisplayName("never keeps the lock when the withdrawal races with its grant")
     void neverWinsInARace() {
         LockGrant grant = scene.grant(one, scene.claim());
         LockClaim waiter = scene.patient();
@@ -81,7 +81,7 @@ abstract class WithdrawalClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("that timed out never wins later")
+    @DisplayName("that timed out is never granted later")
     void timedOutNeverWins() {
         LockGrant grant = scene.grant(one, scene.claim());
         assertThat(scene.ask(two, scene.claim().withWaitTime(Duration.ofMillis(200))))
@@ -93,7 +93,7 @@ abstract class WithdrawalClauses extends Clauses {
     }
 
     @Test
-    @DisplayName("leaves the others in the queue")
+    @DisplayName("leaves the other claims in the queue")
     void leavesOthers() {
         LockGrant grant = scene.grant(one, scene.claim());
         LockClaim leaving = scene.patient();

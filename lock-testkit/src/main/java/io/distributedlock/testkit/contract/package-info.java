@@ -1,4 +1,4 @@
-/** The contract that every backend keeps, as JUnit classes to extend. */
+/** The contract tests that every backend must pass, as JUnit classes to extend. */
 @NullMarked
 package io.distributedlock.testkit.contract;
 
