@@ -34,7 +34,7 @@ public final class Journal {
 
     private Journal() {}
 
-    /** Appends a line. Does nothing outside of a Maven build. */
+    /** Appends a line. Does nothing outside a Maven build. */
     public static void append(Event event, String subject, String detail) {
         String root = System.getProperty("journal.root");
         if (root != null) {
@@ -65,7 +65,7 @@ public final class Journal {
                 .toList();
     }
 
-    /** Printable ASCII only: messages of tests contain broken surrogate pairs, too. */
+    /** Printable ASCII only, because test messages can even contain broken surrogate pairs. */
     static String oneLine(String text) {
         String line = text.replaceAll("[^!-~]+", " ").strip();
         return line.length() > 300 ? line.substring(0, 300) + "..." : line;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.TestWatcher;
  */
 public final class RetryGuard implements BeforeAllCallback, AfterAllCallback, BeforeEachCallback, TestWatcher {
 
-    /** By unique id. Static, because a rerun has new extensions in the same JVM. */
+    /** Earlier failures by unique id. Static, because a rerun creates new extensions in the same JVM. */
     private static final Map<String, Throwable> FAILURES = new ConcurrentHashMap<>();
 
     /** Called by JUnit. */

@@ -8,8 +8,8 @@ public final class ServerStartException extends IllegalStateException {
     /**
      * Creates the exception.
      *
-     * @param message names the server
-     * @param cause {@code null} if there is none
+     * @param message the message, which names the server
+     * @param cause the cause; {@code null} if there is none
      */
     public ServerStartException(String message, @Nullable Throwable cause) {
         super(message, cause);

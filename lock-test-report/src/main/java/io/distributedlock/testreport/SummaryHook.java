@@ -30,7 +30,7 @@ public final class SummaryHook {
                 .getLocation()
                 .toURI());
         boolean allFastTests = arguments[1].startsWith("!") && System.getProperty("test") == null;
-        // A process of its own, because Maven has closed this class loader by then.
+        // A separate process, because Maven has closed this class loader by then.
         ProcessBuilder summary = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",

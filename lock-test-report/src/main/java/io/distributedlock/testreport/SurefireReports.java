@@ -15,7 +15,7 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
-/** Reads the results of a build from Surefire's reports, which all modules have, also those that write no journal. */
+/** Reads the results of a build from Surefire's reports, which exist even for modules that write no journal. */
 final class SurefireReports {
 
     /** A cause up to its first frame. Those of suppressed exceptions are indented with tabs, and do not match. */
@@ -82,7 +82,7 @@ final class SurefireReports {
         }
     }
 
-    /** Also finds it in a message that contains a stack trace, as that of a context that did not start. */
+    /** Also searches a message that contains a stack trace, such as that of a context that failed to start. */
     private static Optional<String> rootCause(String stackTrace) {
         return CAUSE.matcher(stackTrace)
                 .results()

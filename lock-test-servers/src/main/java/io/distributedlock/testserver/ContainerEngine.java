@@ -19,11 +19,11 @@ final class ContainerEngine {
     private ContainerEngine() {}
 
     /**
-     * A server in a container. Its type names no class of Testcontainers, which may be missing: JUnit inspects all methods of an
-     * extension.
+     * A server in a container. The type refers to no Testcontainers class, because the library may be missing and JUnit
+     * inspects all methods of an extension.
      *
      * @param address host and port
-     * @param container to be closed
+     * @param container the container, which the caller must close
      */
     record Server(String address, AutoCloseable container) {}
 

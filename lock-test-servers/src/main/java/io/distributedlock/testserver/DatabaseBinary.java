@@ -3,7 +3,7 @@ package io.distributedlock.testserver;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The programs of a database that is installed on this machine. */
+/** The binaries of a database that is installed on this machine. */
 interface DatabaseBinary {
 
     /** Returns the server program. */

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /** A database server on a free port of 127.0.0.1, with its data in a temporary directory. */
 final class DatabaseProcess extends ServerProcess {
 
-    /** One with summer time, as many servers have. */
+    /** A zone with daylight saving time, as on many servers. */
     private static final String TIME_ZONE = "Europe/Berlin";
 
     private final List<String> asUser;

@@ -41,13 +41,13 @@ abstract class DatabaseServerExtension extends ServerExtension {
         return known(flavour);
     }
 
-    /** Kills a server of its own, as a crash does. Returns when it has ended. */
+    /** Kills a dedicated server, as in a crash, and waits until it has exited. */
     public final void kill() {
         own().kill();
     }
 
     /**
-     * Starts a server of its own again after {@link #kill()}, with its data. Returns when it accepts connections.
+     * Restarts a dedicated server after {@link #kill()}, with its data. Returns when it accepts connections.
      *
      * @throws IOException if it does not start
      */

@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  * static final EtcdServerExtension etcd = EtcdServerExtension.any();
  * }</pre>
  *
- * <p>{@link #any()} takes the server named by the environment variable {@value #URL_VARIABLE}, else {@code etcd} on the PATH.
- * With neither, the tests are skipped with a printed reason, or fail if the environment has {@code CI=true}. Tests that kill or
- * pause servers ask for a {@linkplain #cluster cluster} of their own, if only of one.
+ * <p>{@link #any()} uses the server named by the environment variable {@value #URL_VARIABLE}, else {@code etcd} on the
+ * PATH. With neither, the tests are skipped with a printed reason, or fail if the environment has {@code CI=true}.
+ * Tests that kill or pause servers need a dedicated {@linkplain #cluster cluster}, which may have a single member.
  */
 public final class EtcdServerExtension extends ServerExtension {
 
-    /** Names a server that is there already, for example {@code http://127.0.0.1:2379}. */
+    /** Names a server that is already running, for example {@code http://127.0.0.1:2379}. */
     public static final String URL_VARIABLE = "LOCK_TEST_ETCD_URL";
 
     private static final Pattern VERSION = Pattern.compile("etcd Version: (\\S+)");
@@ -43,24 +43,24 @@ public final class EtcdServerExtension extends ServerExtension {
     /**
      * Any real server, which may be shared with others and cannot be killed.
      *
-     * @return to be registered in a static field
+     * @return the extension, to be registered in a static field
      */
     public static EtcdServerExtension any() {
         return new EtcdServerExtension(true, 1);
     }
 
     /**
-     * A cluster of its own, whose members can be killed, paused and started again. They keep their data.
+     * A dedicated cluster whose members can be killed, paused and restarted. They keep their data.
      *
      * @param size how many members; three survive the loss of one
-     * @return to be registered in a static field
+     * @return the extension, to be registered in a static field
      */
     public static EtcdServerExtension cluster(int size) {
         return new EtcdServerExtension(false, size);
     }
 
     /**
-     * Where the members are; the same after a restart.
+     * Returns the members' URLs, which survive a restart.
      *
      * @return for example {@code http://127.0.0.1:34567}
      */
@@ -80,18 +80,18 @@ public final class EtcdServerExtension extends ServerExtension {
     }
 
     /**
-     * Starts a member again after {@link #kill}, if it does not run. Returns when it replies.
+     * Restarts a member after {@link #kill}, unless it is running. Returns when it replies.
      *
-     * @param member its place in {@link #urls()}
+     * @param member its index in {@link #urls()}
      */
     public void start(int member) {
         own(member).start();
     }
 
     /**
-     * Ends a member at once, as a crash does. Returns when it has ended.
+     * Kills a member, as in a crash, and waits until it has exited.
      *
-     * @param member its place in {@link #urls()}
+     * @param member its index in {@link #urls()}
      */
     public void kill(int member) {
         own(member).send(Signal.KILL);
@@ -100,7 +100,7 @@ public final class EtcdServerExtension extends ServerExtension {
     /**
      * Pauses a member: connections stay open, and no request gets a reply.
      *
-     * @param member its place in {@link #urls()}
+     * @param member its index in {@link #urls()}
      */
     public void pause(int member) {
         own(member).send(Signal.STOP);
@@ -109,7 +109,7 @@ public final class EtcdServerExtension extends ServerExtension {
     /**
      * Resumes a paused member.
      *
-     * @param member its place in {@link #urls()}
+     * @param member its index in {@link #urls()}
      */
     public void resume(int member) {
         own(member).send(Signal.CONT);

@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The programs of MariaDB.
+ * The MariaDB binaries.
  *
  * @param install {@code mariadb-install-db}
  * @param server {@code mariadbd}
  */
 record MariaDbBinary(Path install, Path server) implements DatabaseBinary {
 
-    /** Packages install servers here, which is not on the PATH of many users. */
+    /** Packages install servers here, but many users do not have these directories on their PATH. */
     private static final List<Path> PACKAGES = List.of(Path.of("/usr/sbin"), Path.of("/usr/libexec"));
 
     /** The data need not survive a crash. Versions without this option ignore it. */

@@ -15,28 +15,28 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Several processes share a store. Half of them run the released version, if {@code lock.released} names the folder with its
- * jars, as during a rollout: see {@link ChildJvm#startReleased}.
+ * Several processes share a store. Half of them run the released version, if {@code lock.released} names the folder
+ * with its jars, as during a rolling deployment: see {@link ChildJvm#startReleased}.
  */
 @Tag("faults")
 @Tag("released")
 public interface MixedLoadTests {
 
-    /** Longer than the limit of a test. */
+    /** Longer than the test's timeout. */
     Duration PATIENCE = Duration.ofMinutes(10);
 
     /** Returns the class whose {@code main} opens the store and calls {@link SharingProcess#run}. */
     Class<?> process();
 
-    /** Returns its arguments. */
+    /** Returns the arguments of that {@code main}. */
     String[] store();
 
-    /** Returns how many turns all callers have together. */
+    /** Returns the total number of turns across all callers. */
     default int turns() {
         return 5_000;
     }
 
-    /** Four processes want one lock at the same time: exclusive, shared, and shared by three. */
+    /** Four processes contend for one lock: exclusively, shared, and with three permits. */
     @Test
     @Timeout(value = 5, unit = TimeUnit.MINUTES) // five busy JVMs, on a machine that runs other tests too
     @SuppressWarnings("SystemOut") // what a build server keeps of a rollout
@@ -68,7 +68,7 @@ public interface MixedLoadTests {
         }
     }
 
-    /** In a fair queue, one process may always follow the other one of its version. */
+    /** In a FIFO queue, one process may always follow the other process of its own version. */
     private static int handOvers(List<String> results) {
         return results.stream().mapToInt(MixedLoad::handOvers).sum();
     }
@@ -122,7 +122,7 @@ public interface MixedLoadTests {
         assertNext(later, "RELEASED");
     }
 
-    /** Reads what the process says next, or why it ended. */
+    /** Asserts on the process's next line of output, which may instead show why it exited. */
     private static void assertNext(ChildJvm process, String... beginnings) {
         for (String beginning : beginnings) {
             assertThat(process.awaitLine(line -> line.matches("(JOINED|HOLDS|RELEASED|NOTE|Exception ).*"), PATIENCE))

@@ -69,7 +69,7 @@ final class MongoDbProcess extends ServerProcess {
                 .mapToObj(i ->
                         new Document("_id", i).append("host", members.get(i).address()))
                 .toList();
-        // By default, a primary is missed for 10 s.
+        // By default, the loss of a primary is detected after 10 s.
         Document settings = new Document("electionTimeoutMillis", 2_000).append("heartbeatIntervalMillis", 500);
         members.get(0)
                 .run(new Document(
@@ -93,7 +93,7 @@ final class MongoDbProcess extends ServerProcess {
                 "--bind_ip=127.0.0.1",
                 "--port=" + port,
                 "--nounixsocket",
-                // Tests let single commands fail.
+                // Tests use fail points to make single commands fail.
                 "--setParameter=enableTestCommands=1"));
         if (!binary.endsWith(ROUTER)) {
             Path data = Files.createDirectories(directory.path().resolve("data"));

@@ -18,21 +18,21 @@ import org.jspecify.annotations.Nullable;
  * static final MongoDbServerExtension mongoDb = MongoDbServerExtension.any();
  * }</pre>
  *
- * <p>{@link #any()} takes the first that is there: the server named by the environment variable {@value #URL_VARIABLE}, a
- * container, {@code mongod} on the PATH. With none, the tests are skipped with a printed reason, or fail if the environment has
- * {@code CI=true}. Tests that kill or configure servers ask for a {@linkplain #replicaSet replica set} of their own, if only of
- * one.
+ * <p>{@link #any()} uses the first that is available: the server named by the environment variable
+ * {@value #URL_VARIABLE}, a container, {@code mongod} on the PATH. With none, the tests are skipped with a printed
+ * reason, or fail if the environment has {@code CI=true}. Tests that kill or configure servers need a dedicated
+ * {@linkplain #replicaSet replica set}, which may have a single member.
  */
 public final class MongoDbServerExtension extends ServerExtension {
 
-    /** Names a server that is there already, for example {@code mongodb://127.0.0.1:27017}. */
+    /** Names a server that is already running, for example {@code mongodb://127.0.0.1:27017}. */
     public static final String URL_VARIABLE = "LOCK_TEST_MONGODB_URL";
 
     private static final String IMAGE = "mongo:8";
     private static final int PORT_IN_CONTAINER = 27017;
     private static final Pattern VERSION = Pattern.compile("db version v(\\S+)");
 
-    /** In place of the size of a replica set. */
+    /** A replica set size that stands for a sharded cluster. */
     private static final int SHARDED = -1;
 
     private final boolean mayBeShared;
@@ -52,43 +52,43 @@ public final class MongoDbServerExtension extends ServerExtension {
     /**
      * Any real server, which may be shared with others and cannot be killed.
      *
-     * @return to be registered in a static field
+     * @return the extension, to be registered in a static field
      */
     public static MongoDbServerExtension any() {
         return new MongoDbServerExtension(true, 1);
     }
 
     /**
-     * A replica set of its own, whose members can be killed, paused and started again. They keep their data.
+     * A dedicated replica set whose members can be killed, paused and restarted. They keep their data.
      *
      * @param size how many members; three survive the loss of one
-     * @return to be registered in a static field
+     * @return the extension, to be registered in a static field
      */
     public static MongoDbServerExtension replicaSet(int size) {
         return new MongoDbServerExtension(false, size);
     }
 
     /**
-     * A server of its own that belongs to no replica set.
+     * A dedicated standalone server.
      *
-     * @param options of {@code mongod}, such as {@code --auth}
-     * @return to be registered in a static field
+     * @param options options for {@code mongod}, such as {@code --auth}
+     * @return the extension, to be registered in a static field
      */
     public static MongoDbServerExtension standalone(String... options) {
         return new MongoDbServerExtension(false, 0, options);
     }
 
     /**
-     * A sharded cluster of its own, with one shard. Needs {@code mongos} in the directory of {@code mongod}.
+     * A dedicated sharded cluster with one shard. Needs {@code mongos} in the directory of {@code mongod}.
      *
-     * @return to be registered in a static field
+     * @return the extension, to be registered in a static field
      */
     public static MongoDbServerExtension sharded() {
         return new MongoDbServerExtension(false, SHARDED);
     }
 
     /**
-     * Where the server or its replica set is; the same after a restart.
+     * Returns the URL of the server or its replica set, which survives a restart.
      *
      * @return for example {@code mongodb://127.0.0.1:34567/?replicaSet=test}
      */
@@ -102,7 +102,7 @@ public final class MongoDbServerExtension extends ServerExtension {
     }
 
     /**
-     * Where the members are.
+     * Returns the members' addresses.
      *
      * @return for example {@code 127.0.0.1:34567}
      */
@@ -111,18 +111,18 @@ public final class MongoDbServerExtension extends ServerExtension {
     }
 
     /**
-     * Starts a member again after {@link #kill}, if it does not run. Returns when it accepts connections.
+     * Restarts a member after {@link #kill}, unless it is running. Returns when it accepts connections.
      *
-     * @param member its place in {@link #addresses()}
+     * @param member its index in {@link #addresses()}
      */
     public void start(int member) {
         own(member).start();
     }
 
     /**
-     * Ends a member at once, as a crash does. Returns when it has ended.
+     * Kills a member, as in a crash, and waits until it has exited.
      *
-     * @param member its place in {@link #addresses()}
+     * @param member its index in {@link #addresses()}
      */
     public void kill(int member) {
         own(member).send(Signal.KILL);
@@ -131,7 +131,7 @@ public final class MongoDbServerExtension extends ServerExtension {
     /**
      * Pauses a member: connections stay open, and no request gets a reply.
      *
-     * @param member its place in {@link #addresses()}
+     * @param member its index in {@link #addresses()}
      */
     public void pause(int member) {
         own(member).send(Signal.STOP);
@@ -140,7 +140,7 @@ public final class MongoDbServerExtension extends ServerExtension {
     /**
      * Resumes a paused member.
      *
-     * @param member its place in {@link #addresses()}
+     * @param member its index in {@link #addresses()}
      */
     public void resume(int member) {
         own(member).send(Signal.CONT);

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The program of MySQL.
+ * The MySQL server binary.
  *
  * @param server {@code mysqld}
  */
@@ -28,7 +28,7 @@ record MySqlBinary(Path server) implements DatabaseBinary {
         return found;
     }
 
-    /** Packages of MariaDB call their server so, too. */
+    /** MariaDB's packages also install a {@code mysqld}. */
     private boolean isMySql() {
         try {
             return Files.isExecutable(server) && !version().contains("MariaDB");

@@ -12,13 +12,13 @@ import java.util.Map;
  * static final MySqlServerExtension mySql = MySqlServerExtension.any();
  * }</pre>
  *
- * <p>It takes the first that is there: the database named by the environment variable {@value #URL_VARIABLE}, a container,
- * {@code mysqld} on the PATH, if that is not a MariaDB. With none, the tests are skipped
- * with a printed reason, and fail when the environment has {@code CI=true}.
+ * <p>It uses the first that is available: the database named by the environment variable {@value #URL_VARIABLE}, a
+ * container, {@code mysqld} on the PATH, if that is not a MariaDB. With none, the tests are skipped with a printed
+ * reason, and fail when the environment has {@code CI=true}.
  */
 public final class MySqlServerExtension extends DatabaseServerExtension {
 
-    /** Names a database that is there already: {@code jdbc:mysql://127.0.0.1/test?user=test&password=test}. */
+    /** Names a database that is already running: {@code jdbc:mysql://127.0.0.1/test?user=test&password=test}. */
     public static final String URL_VARIABLE = "LOCK_TEST_MYSQL_URL";
 
     private static final String IMAGE = "mysql:8.4";
@@ -37,16 +37,16 @@ public final class MySqlServerExtension extends DatabaseServerExtension {
     /**
      * Any real server, which may be shared with others.
      *
-     * @return to be registered in a static field
+     * @return the extension, to be registered in a static field
      */
     public static MySqlServerExtension any() {
         return new MySqlServerExtension(false);
     }
 
     /**
-     * A server of its own by the programs on the PATH. It can be killed and started again.
+     * A dedicated server, started from the binaries on the PATH. It can be killed and restarted.
      *
-     * @return to be registered in a static field
+     * @return the extension, to be registered in a static field
      */
     public static MySqlServerExtension own() {
         return new MySqlServerExtension(true);

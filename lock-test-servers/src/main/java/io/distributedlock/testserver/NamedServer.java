@@ -3,7 +3,7 @@ package io.distributedlock.testserver;
 import java.util.List;
 import java.util.Optional;
 
-/** A server that runs already, named by an environment variable. */
+/** A server that is already running, named by an environment variable. */
 final class NamedServer {
 
     private NamedServer() {}

@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A pooler in front of a PostgreSQL, in transaction mode. Needs {@code pgbouncer} on the PATH or where packages put it. */
+/**
+ * A connection pooler in front of PostgreSQL, in transaction mode. Needs {@code pgbouncer} on the PATH or where
+ * packages install it.
+ */
 public final class PgBouncer implements AutoCloseable {
 
     private static final Path PACKAGES = Path.of("/usr/sbin");
@@ -24,8 +27,8 @@ public final class PgBouncer implements AutoCloseable {
      * Starts a pooler. Without the program, the test is skipped with a printed reason, or fails if the environment has
      * {@code CI=true}.
      *
-     * @param postgres a URL as of {@link PostgresServerExtension#url()}
-     * @return to be closed before the server
+     * @param postgres a URL like {@link PostgresServerExtension#url()}
+     * @return the pooler, which must be closed before the server
      * @throws IOException if it does not start
      */
     public static PgBouncer before(String postgres) throws IOException {

@@ -49,7 +49,9 @@ record PostgresBinary(Path directory) implements DatabaseBinary {
         return Programs.version(server(), VERSION);
     }
 
-    /** Starts a new server. It has to end in order: its children and its shared memory would outlive a kill. */
+    /**
+     * Starts a new server. It must be shut down cleanly: its child processes and shared memory would outlive a kill.
+     */
     @Override
     public DatabaseProcess start() throws IOException {
         DatabaseProcess process = new DatabaseProcess("postgres", Signal.INT::send);

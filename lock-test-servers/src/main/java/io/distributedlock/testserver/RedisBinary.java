@@ -13,7 +13,7 @@ import redis.embedded.core.ExecutableProvider;
  * A {@code redis-server} to execute.
  *
  * @param file the executable
- * @param from where it was found, for people
+ * @param from where it was found, for messages
  */
 record RedisBinary(Path file, String from) {
 
@@ -43,7 +43,7 @@ record RedisBinary(Path file, String from) {
         return Optional.empty();
     }
 
-    /** Returns product and version: Valkey calls its program so, too. */
+    /** Returns the product and version, because Valkey also installs a {@code redis-server}. */
     String version() throws IOException {
         return Programs.version(file, VERSION);
     }

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A Redis Cluster: masters that share the hash slots, each with one replica. {@link #uris()} has the masters first, then their
- * replicas in the same order. A server that is started again joins the others by itself.
+ * A Redis Cluster: masters that share the hash slots, each with one replica. {@link #uris()} has the masters first,
+ * then their replicas in the same order. A server that is restarted rejoins automatically.
  */
 public final class RedisClusterExtension extends RedisGroup {
 
@@ -26,9 +26,9 @@ public final class RedisClusterExtension extends RedisGroup {
     private final int masters;
 
     /**
-     * Makes a Cluster, to be registered in a static field.
+     * Creates a Cluster, to be registered in a static field.
      *
-     * @param masters how many; three or more elect a replica in place of one that is gone
+     * @param masters the number of masters; three or more can promote a replica when one fails
      */
     public RedisClusterExtension(int masters) {
         this.masters = masters;
@@ -90,7 +90,7 @@ public final class RedisClusterExtension extends RedisGroup {
         }
     }
 
-    /** Servers talk to each other at a second port, 10 000 above the first. */
+    /** The cluster bus uses a second port, 10 000 above the first. */
     private static int freePort() throws IOException {
         while (true) {
             int port = ServerDirectory.freePort();

@@ -10,7 +10,7 @@ import java.util.List;
  */
 abstract class RedisGroup extends ServerExtension {
 
-    /** In the order in which they were started, which is that of their numbers. */
+    /** In startup order, which is also the order of their indexes. */
     final List<RedisServerProcess> servers = new ArrayList<>();
 
     private String flavour = "not started";
@@ -18,7 +18,7 @@ abstract class RedisGroup extends ServerExtension {
     /**
      * Starts all servers and waits until they know each other.
      *
-     * @return what runs now, for messages
+     * @return a description of the running servers, for messages
      */
     abstract String startAll(RedisBinary binary) throws IOException;
 
@@ -34,9 +34,9 @@ abstract class RedisGroup extends ServerExtension {
     }
 
     /**
-     * Where the servers are; the same after a restart.
+     * Returns the servers' URIs, which survive a restart.
      *
-     * @return for each a URI
+     * @return one URI per server
      */
     public List<String> uris() {
         return servers.stream()
@@ -45,9 +45,9 @@ abstract class RedisGroup extends ServerExtension {
     }
 
     /**
-     * Ends a server at once, as a crash does. Returns when it has ended.
+     * Kills a server, as in a crash, and waits until it has exited.
      *
-     * @param server its place in {@link #uris()}
+     * @param server its index in {@link #uris()}
      */
     public void kill(int server) {
         servers.get(server).send(Signal.KILL);
@@ -56,7 +56,7 @@ abstract class RedisGroup extends ServerExtension {
     /**
      * Starts a server that was killed, without its data unless a test has sent it SAVE before. Returns when it replies.
      *
-     * @param server its place in {@link #uris()}
+     * @param server its index in {@link #uris()}
      */
     public void start(int server) {
         servers.get(server).start();
@@ -65,7 +65,7 @@ abstract class RedisGroup extends ServerExtension {
     /**
      * Pauses a server: connections stay open, and no request gets a reply.
      *
-     * @param server its place in {@link #uris()}
+     * @param server its index in {@link #uris()}
      */
     public void pause(int server) {
         servers.get(server).send(Signal.STOP);
@@ -74,7 +74,7 @@ abstract class RedisGroup extends ServerExtension {
     /**
      * Resumes a paused server.
      *
-     * @param server its place in {@link #uris()}
+     * @param server its index in {@link #uris()}
      */
     public void resume(int server) {
         servers.get(server).send(Signal.CONT);
@@ -89,7 +89,7 @@ abstract class RedisGroup extends ServerExtension {
         flavour = "%s, %s %s".formatted(startAll(binary), binary.version(), binary.from());
     }
 
-    /** The last one first: Sentinels must not replace servers that are about to end. */
+    /** Stops the servers in reverse order, so that Sentinels do not fail over during the shutdown. */
     @Override
     public void close() throws IOException {
         for (int i = servers.size() - 1; i >= 0; i--) {

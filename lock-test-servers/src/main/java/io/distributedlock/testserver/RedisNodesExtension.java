@@ -3,15 +3,15 @@ package io.distributedlock.testserver;
 import java.io.IOException;
 import java.util.List;
 
-/** Several Redis servers that know nothing of each other. */
+/** Several independent Redis servers. */
 public final class RedisNodesExtension extends RedisGroup {
 
     private final int count;
 
     /**
-     * Makes the servers, to be registered in a static field.
+     * Creates the servers, to be registered in a static field.
      *
-     * @param count how many
+     * @param count the number of servers
      */
     public RedisNodesExtension(int count) {
         this.count = count;

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A Redis with two replicas and three Sentinels, which replace a primary that does not reply for a second. {@link #uris()} has the
- * Sentinels last. A server that is started again becomes a replica.
+ * A Redis primary with two replicas and three Sentinels, which replace a primary that does not reply for a second.
+ * {@link #uris()} has the Sentinels last. A server that is restarted becomes a replica.
  */
 public final class RedisSentinelExtension extends RedisGroup {
 
@@ -21,19 +21,19 @@ public final class RedisSentinelExtension extends RedisGroup {
     private static final Duration FORM_TIMEOUT = Duration.ofSeconds(30);
     private static final Pattern PRIMARY = Pattern.compile("status=ok,address=127\\.0\\.0\\.1:(\\d+),");
 
-    /** As this user, servers and Sentinels log in to servers. */
+    /** The user with which servers and Sentinels log in to servers. */
     private static final String PEER = "peer";
 
-    /** As this user, clients do. */
+    /** The credentials of clients. */
     private static final String CLIENT = "client:secret@";
 
-    /** Makes the servers, to be registered in a static field. */
+    /** Creates the servers, to be registered in a static field. */
     public RedisSentinelExtension() {}
 
     /**
-     * Where the Sentinels are.
+     * Returns the URI of the Sentinels.
      *
-     * @return with user and password for the servers that they name
+     * @return the URI, with the user and password for the monitored servers
      */
     public String uri() {
         return sentinels().stream()
@@ -42,10 +42,10 @@ public final class RedisSentinelExtension extends RedisGroup {
     }
 
     /**
-     * Where a server is.
+     * Returns the URI of one server.
      *
      * @param server its number, from 0
-     * @return with user and password
+     * @return the URI, with user and password
      */
     public String uri(int server) {
         return "redis://" + CLIENT + "127.0.0.1:" + servers.get(server).port();
@@ -54,7 +54,7 @@ public final class RedisSentinelExtension extends RedisGroup {
     /**
      * Waits until all Sentinels agree on a primary that has replicas.
      *
-     * @param replicas how many it has at least
+     * @param replicas the minimum number of replicas
      * @return the number of that server
      */
     public int awaitPrimary(int replicas) {
@@ -81,20 +81,20 @@ public final class RedisSentinelExtension extends RedisGroup {
     }
 
     /**
-     * Cuts a server off from all others and from the Sentinels. Clients still reach it.
+     * Partitions a server from the other servers and the Sentinels. Clients can still reach it.
      *
      * @param server its number
      * @throws IOException if it does not reply
      */
     public void isolate(int server) throws IOException {
-        // A Sentinel that cannot log in goes on as the default user.
+        // A Sentinel that cannot log in continues as the default user.
         servers.get(server).run("ACL SETUSER default -ping");
         servers.get(server).run("ACL SETUSER " + PEER + " off");
         servers.get(server).run("CLIENT KILL USER " + PEER);
     }
 
     /**
-     * Lets the others reach a server again that was cut off.
+     * Heals the partition of an isolated server.
      *
      * @param server its number
      * @throws IOException if it does not reply

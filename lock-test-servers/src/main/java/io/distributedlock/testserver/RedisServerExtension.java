@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
  * static final RedisServerExtension redis = RedisServerExtension.any();
  * }</pre>
  *
- * <p>{@link #any()} takes the first that is there: the server named by the environment variable
+ * <p>{@link #any()} uses the first that is available: the server named by the environment variable
  * {@value #URL_VARIABLE}, a container, {@code redis-server} on the PATH, the binary of embedded-redis. With none, the
  * tests are skipped with a printed reason, and fail when the environment has {@code CI=true}. Tests that stop, kill or
- * restart the server ask for their {@link #own()}.
+ * restart the server need a dedicated one: {@link #own()}.
  */
 public final class RedisServerExtension extends ServerExtension {
 
-    /** Names a server that is there already, for example {@code redis://127.0.0.1:6379/1}. */
+    /** Names a server that is already running, for example {@code redis://127.0.0.1:6379/1}. */
     public static final String URL_VARIABLE = "LOCK_TEST_REDIS_URL";
 
     private static final String IMAGE = "redis:8-alpine";
@@ -48,41 +48,41 @@ public final class RedisServerExtension extends ServerExtension {
     /**
      * Any real server, which may be shared with others and cannot be restarted.
      *
-     * @return to be registered in a static field
+     * @return the extension, to be registered in a static field
      */
     public static RedisServerExtension any() {
         return new RedisServerExtension(true, true, true);
     }
 
     /**
-     * A server of its own that can be stopped and started: the one on the PATH, else the embedded one.
+     * A dedicated server that can be stopped and started: the one on the PATH, otherwise the embedded one.
      *
-     * @return to be registered in a static field
+     * @return the extension, to be registered in a static field
      */
     public static RedisServerExtension own() {
         return new RedisServerExtension(false, true, true);
     }
 
     /**
-     * A server of its own by {@code redis-server} on the PATH, and no other.
+     * A dedicated server that always uses {@code redis-server} on the PATH.
      *
-     * @return to be registered in a static field
+     * @return the extension, to be registered in a static field
      */
     public static RedisServerExtension onPath() {
         return new RedisServerExtension(false, true, false);
     }
 
     /**
-     * A server of its own by the binary of embedded-redis, and no other.
+     * A dedicated server that always uses the binary of embedded-redis.
      *
-     * @return to be registered in a static field
+     * @return the extension, to be registered in a static field
      */
     public static RedisServerExtension embedded() {
         return new RedisServerExtension(false, false, true);
     }
 
     /**
-     * Lets a server of its own keep its data over a restart. Otherwise a restart loses everything.
+     * Makes a dedicated server keep its data across restarts. Otherwise a restart loses everything.
      *
      * @return this
      */
@@ -92,9 +92,9 @@ public final class RedisServerExtension extends ServerExtension {
     }
 
     /**
-     * Starts a server of its own with further environment variables, for example those that give it another clock.
+     * Starts a dedicated server with additional environment variables, for example to give it a different clock.
      *
-     * @param variables by name
+     * @param variables the values by name
      * @return this
      */
     public RedisServerExtension environment(Map<String, String> variables) {
@@ -103,7 +103,7 @@ public final class RedisServerExtension extends ServerExtension {
     }
 
     /**
-     * Where the server is; the same after a restart.
+     * Returns the server's URI, which survives a restart.
      *
      * @return for example {@code redis://127.0.0.1:34567}
      */
@@ -121,17 +121,19 @@ public final class RedisServerExtension extends ServerExtension {
         return Objects.requireNonNull(flavour, "The Redis of a test exists between beforeAll and afterAll only");
     }
 
-    /** Starts the server again after {@link #stop()} or {@link #kill()}, if it does not run. Returns when it replies. */
+    /**
+     * Starts the server again after {@link #stop()} or {@link #kill()}, unless it is running. Returns when it replies.
+     */
     public void start() {
         own("started").start();
     }
 
-    /** Ends the server in order. Returns when it has ended. */
+    /** Shuts the server down cleanly, and waits until it has exited. */
     public void stop() {
         own("stopped").stop();
     }
 
-    /** Ends the server at once, as a crash does. Returns when it has ended. */
+    /** Kills the server, as in a crash, and waits until it has exited. */
     public void kill() {
         own("killed").send(Signal.KILL);
     }
@@ -162,7 +164,7 @@ public final class RedisServerExtension extends ServerExtension {
 
     @Override
     public void close() throws Exception {
-        // A retried test must not take the address of a server that has ended.
+        // A retried test must not reuse the address of a stopped server.
         uri = null;
         if (process != null) {
             process.close();

@@ -21,7 +21,7 @@ final class RedisServerProcess extends ServerProcess {
     private final List<String> options;
     private final int port;
 
-    /** Of the server, besides that of the tests. */
+    /** The server's environment variables, in addition to the inherited ones. */
     private Map<String, String> environment = Map.of();
 
     /** @param options override the defaults, which keep no data */
@@ -40,7 +40,7 @@ final class RedisServerProcess extends ServerProcess {
         environment = variables;
     }
 
-    /** Ends it in order, as an operator would. */
+    /** Shuts the server down cleanly. */
     void stop() {
         running().destroy();
         awaitEnd();
@@ -50,7 +50,7 @@ final class RedisServerProcess extends ServerProcess {
     ProcessBuilder program() throws IOException {
         List<String> command = new ArrayList<>(List.of(binary.toString()));
         if (options.contains("--sentinel")) {
-            // A Sentinel keeps in a file what it knows.
+            // A Sentinel persists its state in its configuration file.
             command.add(Files.writeString(directory.path().resolve("sentinel.conf"), "")
                     .toString());
         }
@@ -91,9 +91,9 @@ final class RedisServerProcess extends ServerProcess {
     }
 
     /**
-     * Runs one command that returns a text.
+     * Runs one command that returns a string.
      *
-     * @return the text
+     * @return the string
      */
     String text(String command) throws IOException {
         return request(command, reply -> {

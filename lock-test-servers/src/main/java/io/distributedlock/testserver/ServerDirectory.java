@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /**
  * A temporary directory for the data of a server.
  *
- * @param path where it is
+ * @param path the directory
  */
 record ServerDirectory(Path path) {
 
@@ -32,8 +32,8 @@ record ServerDirectory(Path path) {
     /**
      * Gives the directory to an ordinary user, because some servers refuse to run as root.
      *
-     * @return the beginning of a command that this user shall run; empty if we are not root. {@code setpriv} turns into the
-     *     program it starts, so our process handle is the server's.
+     * @return the command prefix that runs a program as this user; empty if we are not root. {@code setpriv} execs the
+     *     program, so our process handle is the server's.
      */
     List<String> giveToOrdinaryUser() throws IOException {
         if (!Programs.output("id", "-u").equals("0")) {

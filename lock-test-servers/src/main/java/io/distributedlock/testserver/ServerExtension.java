@@ -5,7 +5,10 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Servers that JUnit starts and ends with a test class. Programs that are no tests call {@link #open()} and {@link #close()}. */
+/**
+ * Servers that JUnit starts and stops with a test class. Programs other than tests call {@link #open()} and
+ * {@link #close()}.
+ */
 public abstract class ServerExtension implements BeforeAllCallback, AfterAllCallback, AutoCloseable {
 
     private int depth;

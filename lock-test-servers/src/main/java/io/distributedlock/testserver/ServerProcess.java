@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A server with its data and log in a temporary directory. It ends with this JVM at the latest. */
+/** A server with its data and log in a temporary directory. It is stopped when this JVM exits, if not before. */
 abstract class ServerProcess {
 
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
@@ -28,18 +28,18 @@ abstract class ServerProcess {
         Runtime.getRuntime().addShutdownHook(atExit);
     }
 
-    /** Returns how it is started. */
+    /** Returns the command that starts the server. */
     abstract ProcessBuilder program() throws IOException;
 
-    /** Whether it serves its clients. */
+    /** Whether the server accepts requests. */
     abstract boolean isReady() throws IOException;
 
-    /** Tells it to end. */
+    /** Tells the server to exit. */
     void end(Process running) {
         running.destroyForcibly();
     }
 
-    /** Starts it with the data that it has, unless it runs. Returns when it is ready. */
+    /** Starts the server with its existing data, unless it is running. Returns when it is ready. */
     final void start() {
         if (process == null || !process.isAlive()) {
             launch();
@@ -48,8 +48,8 @@ abstract class ServerProcess {
     }
 
     /**
-     * A program that was just unpacked can be busy: a process that another test started meanwhile inherited the open file, and keeps
-     * it until it has become that other program.
+     * Launching a freshly unpacked binary can fail with "text file busy": a process that another test forked meanwhile
+     * inherited the open file, and keeps it until it execs.
      */
     final void launch() {
         process = await("start of " + name)

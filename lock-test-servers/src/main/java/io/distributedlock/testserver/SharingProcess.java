@@ -16,8 +16,9 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a process of {@link MixedLoadTests} does with the store: {@code load} takes part in the mixed load; {@code hold} takes a
- * lock of each kind, until the test writes another line; {@code notes} reads and leaves notes. Calls only what the released version has.
+ * The commands of a {@link MixedLoadTests} process: {@code load} takes part in the mixed load; {@code hold} holds a
+ * lock of each kind until the test writes another line; {@code notes} reads and writes notes. Uses only API that the
+ * released version has.
  */
 @SuppressWarnings("SystemOut") // the test reads the output
 public final class SharingProcess {
@@ -37,7 +38,7 @@ public final class SharingProcess {
             this.permits = permits;
         }
 
-        /** Each kind of holder has a lock of its own. */
+        /** Each kind of holder uses a separate lock. */
         LockClaim claim(Kind holder, Duration waitTime) {
             return claim("held-" + holder, waitTime);
         }
@@ -64,10 +65,10 @@ public final class SharingProcess {
     }
 
     /**
-     * Is the {@code main} of the process.
+     * The {@code main} method of the process.
      *
-     * @param backend closed afterwards
-     * @throws Exception that ended it; it fails the test when it is printed
+     * @param backend the backend, which is closed afterwards
+     * @throws Exception if the process fails; the test fails when it reads the printed exception
      */
     public static void run(LockBackend backend) throws Exception {
         BufferedReader test = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
@@ -122,7 +123,7 @@ public final class SharingProcess {
         System.out.println("RELEASED");
     }
 
-    /** Returns which claims are granted that another holder must keep out. */
+    /** Returns the claims that were granted although another holder should have excluded them. */
     private List<String> join() throws Exception {
         List<String> joined = new ArrayList<>();
         for (Kind holder : Kind.values()) {

@@ -17,10 +17,13 @@ public enum Signal {
     /** Resumes the process after {@link #STOP}. */
     CONT,
 
-    /** Ends the process in order, like Ctrl-C. */
+    /** Shuts the process down gracefully, like Ctrl-C. */
     INT,
 
-    /** Ends the process in order, as a service manager does. Unlike {@link #INT}, it reaches processes in the background, too. */
+    /**
+     * Shuts the process down gracefully, as a service manager does. Unlike {@link #INT}, it also reaches background
+     * processes.
+     */
     TERM,
 
     /** Kills the process. */
@@ -29,10 +32,10 @@ public enum Signal {
     private static final Duration PAUSE_TIMEOUT = Duration.ofSeconds(10);
 
     /**
-     * Sends this signal. {@link #STOP} returns when all threads are paused, which takes a moment on other processors. Only Linux
-     * shows that.
+     * Sends this signal. On Linux, {@link #STOP} waits until all threads are paused, which takes a moment on other
+     * cores.
      *
-     * @param process one that the test has started
+     * @param process a process that the test has started
      * @throws IllegalStateException if the system has no such signal, or no such process
      */
     public void send(Process process) {
@@ -66,7 +69,7 @@ public enum Signal {
         }
     }
 
-    /** The state follows the name, which is in brackets and may contain brackets. */
+    /** The state follows the name, which is in parentheses and may itself contain some. */
     private static boolean arePaused(Path threads) {
         try (Stream<Path> all = Files.list(threads)) {
             for (Path thread : all.toList()) {

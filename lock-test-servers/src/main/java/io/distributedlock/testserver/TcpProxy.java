@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
 
-/** A network between a client and a server that can delay or lose replies, break, and lead to another server. */
+/** A TCP proxy that can delay or drop replies, break connections, and redirect to another server. */
 public final class TcpProxy implements AutoCloseable {
 
     private record Chunk(ByteBuffer bytes, long dueNanos) {}
@@ -42,7 +42,7 @@ public final class TcpProxy implements AutoCloseable {
         return "127.0.0.1:" + port();
     }
 
-    /** New connections lead to this server; open ones stay where they are. */
+    /** Sends new connections to this server; open ones are not affected. */
     public void leadTo(int port) {
         serverPort = port;
     }
@@ -68,7 +68,7 @@ public final class TcpProxy implements AutoCloseable {
         cut();
     }
 
-    /** Breaks connections as {@link #breakDown} does, but the server does not notice: it just hears nothing more. */
+    /** Breaks connections like {@link #breakDown}, but leaves them half-open on the server's side. */
     public void forsakeServer() {
         broken = true;
         forsaken = true;

@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Assumptions;
 
-/** Without a server, tests are skipped with a printed reason. In a CI build they fail, unless it names those that are missing. */
+/**
+ * Without a server, tests are skipped with a printed reason. In a CI build they fail, unless the server is declared as
+ * missing.
+ */
 final class Unavailable {
 
     private Unavailable() {}

@@ -18,20 +18,20 @@ import org.jspecify.annotations.Nullable;
 public final class ZooKeeperEnsembleExtension extends ServerExtension {
 
     /**
-     * For 50 ticks, which is 10 s, a leader goes on without a word from the others. A follower whose connection ends looks for
-     * another leader at once.
+     * A leader keeps running for 50 ticks (10 s) without hearing from its followers. A follower whose connection closes
+     * starts an election immediately.
      */
-    private static final Map<String, Object> PATIENCE = Map.of("syncLimit", "50");
+    private static final Map<String, Object> SYNC_LIMIT = Map.of("syncLimit", "50");
 
     private final int members;
 
-    /** Each leads to the port of a member where the others follow it if it is the leader. */
+    /** A proxy for each member's quorum port, to which followers connect if it is the leader. */
     private final List<TcpProxy> links = new ArrayList<>();
 
     private @Nullable TestingCluster cluster;
 
     /**
-     * Makes an ensemble, to be registered in a static field.
+     * Creates an ensemble, to be registered in a static field.
      *
      * @param members how many; three survive the loss of one
      */
@@ -40,16 +40,16 @@ public final class ZooKeeperEnsembleExtension extends ServerExtension {
     }
 
     /**
-     * Where the servers are.
+     * Returns the connect string of the ensemble.
      *
-     * @return all of them, with commas
+     * @return the addresses of all members, separated by commas
      */
     public String connectString() {
         return running().getConnectString();
     }
 
     /**
-     * Where one server is.
+     * Returns the connect string of one server.
      *
      * @param member its number, from 0
      * @return for example {@code 127.0.0.1:34567}
@@ -69,7 +69,7 @@ public final class ZooKeeperEnsembleExtension extends ServerExtension {
     }
 
     /**
-     * Ends one server.
+     * Kills one server.
      *
      * @param member its number, from 0
      * @throws Exception if that fails
@@ -79,7 +79,7 @@ public final class ZooKeeperEnsembleExtension extends ServerExtension {
     }
 
     /**
-     * Starts one server again.
+     * Restarts one server.
      *
      * @param member its number, from 0
      * @throws Exception if that fails
@@ -91,7 +91,7 @@ public final class ZooKeeperEnsembleExtension extends ServerExtension {
     /**
      * Finds the leader.
      *
-     * @return its number, from 0; none while the others do not follow it yet
+     * @return its number, from 0; empty until the others follow it
      */
     public OptionalInt leader() {
         return IntStream.range(0, members)
@@ -100,7 +100,7 @@ public final class ZooKeeperEnsembleExtension extends ServerExtension {
     }
 
     /**
-     * Cuts the leader off so that it does not notice for 10 s, while the others elect another one.
+     * Partitions the leader, which does not notice for 10 s while the others elect a new one.
      *
      * @param leader its number, from 0
      */
@@ -129,10 +129,10 @@ public final class ZooKeeperEnsembleExtension extends ServerExtension {
         links.clear();
     }
 
-    /** Returns how each member sees the ensemble: the others behind their links. */
+    /** Returns each member's view of the ensemble, in which the others are behind their proxies. */
     private Map<InstanceSpec, Collection<InstanceSpec>> views() throws IOException {
         Map<String, Object> configuration = new HashMap<>(ZooKeeperServerExtension.CONFIGURATION);
-        configuration.putAll(PATIENCE);
+        configuration.putAll(SYNC_LIMIT);
         List<InstanceSpec> direct = new ArrayList<>();
         List<InstanceSpec> linked = new ArrayList<>();
         for (int i = 0; i < members; i++) {

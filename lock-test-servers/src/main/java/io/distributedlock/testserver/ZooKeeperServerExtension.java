@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
  * static final ZooKeeperServerExtension zooKeeper = ZooKeeperServerExtension.any();
  * }</pre>
  *
- * <p>{@link #any()} takes the first that is there: the servers named by the environment variable
- * {@value #CONNECT_VARIABLE}, a container, a server in this JVM by curator-test. With none, the tests are skipped with a
- * printed reason, and fail when the environment has {@code CI=true}. Tests that stop or restart the server ask for their
- * {@link #own()}.
+ * <p>{@link #any()} uses the first that is available: the servers named by the environment variable
+ * {@value #CONNECT_VARIABLE}, a container, a server in this JVM by curator-test. With none, the tests are skipped with
+ * a printed reason, and fail when the environment has {@code CI=true}. Tests that stop or restart the server need a
+ * dedicated one: {@link #own()}.
  */
 public final class ZooKeeperServerExtension extends ServerExtension {
 
-    /** Names servers that are there already, for example {@code 127.0.0.1:2181}. */
+    /** Names servers that are already running, for example {@code 127.0.0.1:2181}. */
     public static final String CONNECT_VARIABLE = "LOCK_TEST_ZOOKEEPER_CONNECT";
 
     /** Allows sessions of a second. */
@@ -47,23 +47,23 @@ public final class ZooKeeperServerExtension extends ServerExtension {
     /**
      * Any real server, which may be shared with others and cannot be restarted.
      *
-     * @return to be registered in a static field
+     * @return the extension, to be registered in a static field
      */
     public static ZooKeeperServerExtension any() {
         return new ZooKeeperServerExtension(true);
     }
 
     /**
-     * A server of its own in this JVM that can be stopped and started; it keeps its data.
+     * A dedicated server in this JVM that can be stopped and started; it keeps its data.
      *
-     * @return to be registered in a static field
+     * @return the extension, to be registered in a static field
      */
     public static ZooKeeperServerExtension own() {
         return new ZooKeeperServerExtension(false);
     }
 
     /**
-     * Where the server is; the same after a restart.
+     * Returns the connect string, which survives a restart.
      *
      * @return for example {@code 127.0.0.1:34567}
      */
@@ -92,7 +92,7 @@ public final class ZooKeeperServerExtension extends ServerExtension {
     }
 
     /**
-     * Ends the server. Sessions continue when it is back.
+     * Stops the server. Sessions continue when it is back.
      *
      * @throws Exception if it does not stop
      */
@@ -119,7 +119,7 @@ public final class ZooKeeperServerExtension extends ServerExtension {
 
     @Override
     public void close() throws Exception {
-        // A failed test runs again on build servers: it must not take the address of a server that has ended.
+        // A retried test must not reuse the address of a stopped server.
         connectString = null;
         if (server != null) {
             server.close();

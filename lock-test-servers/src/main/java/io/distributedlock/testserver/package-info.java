@@ -1,4 +1,4 @@
-/** Real servers for tests, started where they are found, ended when the tests are over. */
+/** Starts and stops real servers for tests, from whichever source is available. */
 @NullMarked
 package io.distributedlock.testserver;
 
