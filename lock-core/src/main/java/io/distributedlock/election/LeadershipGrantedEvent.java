@@ -1,9 +1,9 @@
 package io.distributedlock.election;
 
 /**
- * This instance leads. With Spring, published for each role in {@code lock.election.roles}.
+ * This instance has become the leader. With Spring, published for each role in {@code lock.election.roles}.
  *
- * @param role what it leads
- * @param fencingToken greater than that of every leader before
+ * @param role the role that it leads
+ * @param fencingToken the token of this leadership, greater than that of every earlier leader
  */
 public record LeadershipGrantedEvent(String role, long fencingToken) {}

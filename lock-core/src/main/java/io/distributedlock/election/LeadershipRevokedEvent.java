@@ -1,9 +1,9 @@
 package io.distributedlock.election;
 
 /**
- * This instance does not lead any more. Follows each {@link LeadershipGrantedEvent}.
+ * This instance is no longer the leader. Follows each {@link LeadershipGrantedEvent}.
  *
- * @param role what it led
- * @param fencingToken the one of its leadership
+ * @param role the role that it led
+ * @param fencingToken the token of the leadership that has ended
  */
 public record LeadershipRevokedEvent(String role, long fencingToken) {}

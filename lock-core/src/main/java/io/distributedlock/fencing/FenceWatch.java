@@ -8,17 +8,19 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Notes which leases enter a fence while work runs under them, on any thread, so that missing ones can be reported. */
+/**
+ * Records which leases enter a fence, on any thread, while work runs under them, so that unfenced work can be reported.
+ */
 public final class FenceWatch implements AutoCloseable {
 
     private static final Map<Key, List<FenceWatch>> WATCHES = new ConcurrentHashMap<>();
 
     private final List<Lease> leases;
 
-    /** How many of its entries stand. */
+    /** Per lease, the number of entries that were not undone. */
     private final Map<Key, Integer> entered = new ConcurrentHashMap<>();
 
-    /** How many of those were in transactions that have rolled back as a whole. */
+    /** Per lease, how many of those entries were in transactions that rolled back entirely. */
     private final Map<Key, Integer> rolledBack = new ConcurrentHashMap<>();
 
     private record Key(String holder, long token) {
@@ -33,10 +35,10 @@ public final class FenceWatch implements AutoCloseable {
     }
 
     /**
-     * Starts to watch.
+     * Starts recording.
      *
-     * @param leases of the work
-     * @return to be closed when the work is done
+     * @param leases the leases that the work holds
+     * @return a watch to close when the work is done
      */
     public static FenceWatch open(List<Lease> leases) {
         FenceWatch watch = new FenceWatch(List.copyOf(leases));
@@ -59,7 +61,7 @@ public final class FenceWatch implements AutoCloseable {
     }
 
     /**
-     * Called by fences when the transaction in which a lease has entered goes on without the entry, after a rollback to a savepoint.
+     * Called by fences when a rollback to a savepoint has undone the entry of a lease, and the transaction continues.
      *
      * @param lease the lease, by any of its handles
      */

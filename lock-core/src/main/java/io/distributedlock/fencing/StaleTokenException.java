@@ -3,8 +3,8 @@ package io.distributedlock.fencing;
 import io.distributedlock.LockException;
 
 /**
- * The token is out of date, because another holder got the lock since. Write nothing, and roll back the transaction. To do the
- * work anyway, take the lock again and start with reading.
+ * Thrown when a fence rejects a stale token, because another holder has since acquired the lock. Write nothing, and
+ * roll back the transaction. To retry, acquire the lock again and repeat the reads.
  */
 public final class StaleTokenException extends LockException {
 
@@ -14,10 +14,10 @@ public final class StaleTokenException extends LockException {
     private final long token;
 
     /**
-     * For fences.
+     * Creates the exception. Called by fences.
      *
-     * @param resource what was to be written to
-     * @param token the refused one
+     * @param resource the name of the resource
+     * @param token the rejected token
      */
     public StaleTokenException(String resource, FencingToken token) {
         super(
@@ -34,7 +34,7 @@ public final class StaleTokenException extends LockException {
         return resource;
     }
 
-    /** {@return the refused token} */
+    /** {@return the rejected token} */
     public long fencingToken() {
         return token;
     }

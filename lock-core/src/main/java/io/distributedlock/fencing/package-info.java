@@ -1,4 +1,4 @@
-/** Fencing: lets a resource refuse the writes of a holder that has lost its lock. */
+/** Fencing: lets a resource reject the writes of a holder that has lost its lock. */
 @NullMarked
 package io.distributedlock.fencing;
 

@@ -8,8 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Releases several leases in one round trip, the last one first. Very many go in batches, so that requests for other locks do
- * not queue behind all of them. If the store does not reply to a batch, the rest follows at once.
+ * Releases several leases in one round trip, in reverse order. Large groups are sent in batches, so that requests for
+ * other locks do not queue behind all of them. If the store does not reply to a batch, the rest is sent immediately.
  */
 public final class GroupRelease {
 

@@ -3,7 +3,10 @@ package io.distributedlock.internal;
 import io.distributedlock.Lease;
 import java.util.List;
 
-/** The application's transactions, as far as notes need them: a note that is left in a transaction waits for its commit. */
+/**
+ * The application's transactions, as far as notes need them: a note written in a transaction is deferred until the
+ * commit.
+ */
 public interface NoteTransactions {
 
     /**
@@ -18,14 +21,14 @@ public interface NoteTransactions {
     /**
      * Adds a note to the calling thread's transaction.
      *
-     * @param note is told how the transaction ends
+     * @param note notified of the transaction's outcome
      */
     void join(Participant note);
 
     /**
      * Returns the notes that have joined the calling thread's transaction.
      *
-     * @return none of a suspended transaction; empty outside a transaction
+     * @return the notes, excluding those of suspended transactions; empty outside a transaction
      */
     List<Participant> participants();
 
@@ -35,7 +38,7 @@ public interface NoteTransactions {
         /**
          * Remembers the current text.
          *
-         * @param savepoint was just created
+         * @param savepoint the savepoint that was just created
          */
         void savepoint(Object savepoint);
 
@@ -46,13 +49,13 @@ public interface NoteTransactions {
          */
         void rollbackTo(Object savepoint);
 
-        /** Ends it by writing the note. */
+        /** Writes the note. */
         void committed();
 
-        /** Ends it by dropping the note. */
+        /** Discards the note. */
         void rolledBack();
 
-        /** Ends it by dropping the note with a warning: the data may or may not be committed. */
+        /** Discards the note with a warning: the data may or may not be committed. */
         void outcomeUnknown();
     }
 }

@@ -22,7 +22,7 @@ final class InMemoryStore {
     final ScheduledExecutorService timer;
     final LongSupplier nanoTime;
 
-    /** By their instance. */
+    /** Keyed by instance name. */
     final Map<String, InMemoryLockBackend> clients = new ConcurrentHashMap<>();
 
     private final Map<String, Stored> locks = new HashMap<>();
@@ -33,7 +33,7 @@ final class InMemoryStore {
     private final long startNanos;
     private final long startMicros = TimeUnit.MILLISECONDS.toMicros(Environment.SYSTEM.wallMillis());
 
-    /** Stands for each lock that is free: tokens of a name keep growing although its record is gone. */
+    /** The shared record of all free locks, which keeps tokens increasing after a lock's own record is deleted. */
     private Stored free;
 
     InMemoryStore(ScheduledExecutorService timer, LongSupplier nanoTime) {
@@ -83,7 +83,7 @@ final class InMemoryStore {
         }
     }
 
-    /** Without notes. */
+    /** Returns the names of locks, excluding the records of notes. */
     synchronized Set<String> names() {
         return locks.keySet().stream().filter(name -> !isNote(name)).collect(Collectors.toUnmodifiableSet());
     }

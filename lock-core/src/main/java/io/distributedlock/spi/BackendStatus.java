@@ -5,13 +5,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a store is, asked just now.
+ * The result of a health check.
  *
- * @param roundTrip how long the store took to answer
- * @param clockDifference the store's clock minus this JVM's; {@code null} if the store does not tell its time
- * @param deadHolderForgottenAfter after which time the store forgets a holder that died, when that is not the lease time
- *     of each lock but one time for all; {@code null} otherwise
- * @param findings what is wrong with the store's configuration, a sentence each with the mend; empty when all is well
+ * @param roundTrip how long the store took to reply
+ * @param clockDifference the store's clock minus this JVM's; {@code null} if the store does not report its time
+ * @param deadHolderForgottenAfter the session timeout after which the store releases all locks of a dead holder;
+ *     {@code null} if each lock expires after its own lease time
+ * @param findings problems with the store's configuration, one sentence per problem, with its fix; empty if there are
+ *     none
  */
 public record BackendStatus(
         Duration roundTrip,

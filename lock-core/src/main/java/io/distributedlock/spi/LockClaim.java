@@ -5,19 +5,19 @@ import io.distributedlock.LockMode;
 import java.time.Duration;
 
 /**
- * One attempt to get a lock. The same claim may be sent more than once, for instance after a lost answer: a store
- * recognises it by its holder and answers with the same grant.
+ * One attempt to acquire a lock. The same claim may be sent more than once, for example after a lost reply: the store
+ * recognises it by its holder and returns the same grant.
  *
  * @param name the lock, without namespace
- * @param holder random id, never used for another claim
+ * @param holder a random id, never used for another claim
  * @param mode exclusive or shared
- * @param permits by how many holders a shared lock may be held; 0 = no limit
- * @param leaseTime how long the store shall keep the lock without a renewal
- * @param lockDelay how much longer a lock stays taken after its lease has run out
- * @param minHold how long the lock stays taken at least, counted from the grant
- * @param waitTime how long to wait for the lock; zero = answer at once
+ * @param permits the maximum number of holders of a shared lock; 0 = no limit
+ * @param leaseTime how long the store keeps the lock without a renewal (the TTL)
+ * @param lockDelay how much longer the lock stays taken after its lease has expired
+ * @param minHold the minimum time for which the lock stays taken, counted from the grant
+ * @param waitTime how long to wait for the lock; zero = do not wait
  * @param tokens how many tokens to reserve, at least 1
- * @param info who asks
+ * @param info describes the caller
  */
 public record LockClaim(
         String name,
@@ -32,12 +32,12 @@ public record LockClaim(
         HolderInfo info) {
 
     /**
-     * Claims an exclusive lock, without waiting for it and with a single token.
+     * Creates a claim for an exclusive lock, with no wait time and a single token.
      *
      * @param name the lock
-     * @param holder random id, never used for another claim
-     * @param leaseTime how long the store shall keep the lock without a renewal
-     * @param info who asks
+     * @param holder a random id, never used for another claim
+     * @param leaseTime how long the store keeps the lock without a renewal (the TTL)
+     * @param info describes the caller
      */
     public static LockClaim exclusive(String name, String holder, Duration leaseTime, HolderInfo info) {
         return new LockClaim(
@@ -45,9 +45,9 @@ public record LockClaim(
     }
 
     /**
-     * The same claim for a place beside other shared holders.
+     * Returns a copy in shared mode.
      *
-     * @param limit by how many holders the lock may be held; 0 = no limit
+     * @param limit the maximum number of holders; 0 = no limit
      */
     public LockClaim shared(int limit) {
         return new LockClaim(
@@ -55,16 +55,16 @@ public record LockClaim(
     }
 
     /**
-     * The same claim with another wait time, for asking again.
+     * Returns a copy with another wait time, for a retry.
      *
-     * @param left what is left of the wait time
+     * @param left the remaining wait time
      */
     public LockClaim withWaitTime(Duration left) {
         return new LockClaim(name, holder, mode, permits, leaseTime, lockDelay, minHold, left, tokens, info);
     }
 
     /**
-     * The same claim with another lease time, for renewing differently than it was acquired.
+     * Returns a copy with another lease time, for renewals that differ from the initial lease.
      *
      * @param lease the new lease time
      */
@@ -73,27 +73,27 @@ public record LockClaim(
     }
 
     /**
-     * The same claim with another lock-delay.
+     * Returns a copy with another lock-delay.
      *
-     * @param delay how much longer the lock stays taken after its lease has run out
+     * @param delay how much longer the lock stays taken after its lease has expired
      */
     public LockClaim withLockDelay(Duration delay) {
         return new LockClaim(name, holder, mode, permits, leaseTime, delay, minHold, waitTime, tokens, info);
     }
 
     /**
-     * The same claim with another least time.
+     * Returns a copy with another minimum hold time.
      *
-     * @param time how long the lock stays taken at least
+     * @param time the minimum time for which the lock stays taken
      */
     public LockClaim withMinHold(Duration time) {
         return new LockClaim(name, holder, mode, permits, leaseTime, lockDelay, time, waitTime, tokens, info);
     }
 
     /**
-     * The same claim with another number of tokens.
+     * Returns a copy that reserves another number of tokens.
      *
-     * @param count how many to reserve, at least 1
+     * @param count how many tokens to reserve, at least 1
      */
     public LockClaim withTokens(int count) {
         return new LockClaim(name, holder, mode, permits, leaseTime, lockDelay, minHold, waitTime, count, info);

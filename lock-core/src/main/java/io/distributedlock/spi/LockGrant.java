@@ -3,11 +3,11 @@ package io.distributedlock.spi;
 import java.time.Duration;
 
 /**
- * A claim that got the lock.
+ * A claim that has acquired its lock.
  *
  * @param claim the claim
- * @param token the fencing token, the first of a range when several were reserved: positive, at most 2^53 − 1, greater
- *     than every token of this lock before
+ * @param token the fencing token, or the first of a range if several were reserved: positive, at most 2^53 − 1, and
+ *     greater than every earlier token of this lock
  * @param tokens how many tokens were reserved, at least 1
  * @param validFromNanos a {@link System#nanoTime()} reading <em>not later</em> than the moment at which the store started
  *     to count this lease; usually taken before the request was sent
@@ -15,10 +15,10 @@ import java.time.Duration;
  */
 public record LockGrant(LockClaim claim, long token, int tokens, long validFromNanos, Duration lease) {
 
-    /** The greatest token: Lua, JSON and JavaScript count exactly up to here. */
+    /** The greatest token: Lua, JSON and JavaScript represent integers exactly up to this value. */
     public static final long MAX_TOKEN = (1L << 53) - 1;
 
-    /** Refuses a grant that would break its promises. */
+    /** Checks that all tokens are within range. */
     public LockGrant {
         if (tokens < 1 || token < 1 || token > MAX_TOKEN - (tokens - 1)) {
             throw new IllegalArgumentException(
@@ -28,7 +28,7 @@ public record LockGrant(LockClaim claim, long token, int tokens, long validFromN
     }
 
     /**
-     * The same grant for a claim with another lease time.
+     * Returns a copy whose claim has another lease time.
      *
      * @param lease the lease time to renew with
      * @return a changed copy

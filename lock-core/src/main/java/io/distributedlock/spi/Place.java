@@ -9,11 +9,12 @@ import java.util.regex.Pattern;
  * order in which the store received them, and the holders are always the first of them. Going from the first, a claim has
  * the lock as long as it can be beside those before it.
  *
- * <p>So no claim starves: a writer waits only for the readers before it, because later ones stand behind it.
+ * <p>No claim starves: a writer waits only for the readers ahead of it, because later readers queue behind it.
  *
- * @param mode an {@link LockMode#EXCLUSIVE} claim is beside no other, a {@link LockMode#SHARED} one beside other shared ones
- * @param permits by how many holders a shared lock may be held, with this one; 0 = no limit. Where claims differ, each
- *     counts against its own number
+ * @param mode an {@link LockMode#EXCLUSIVE} claim is compatible with no other claim, a {@link LockMode#SHARED} one with
+ *     other shared claims
+ * @param permits the maximum number of holders of a shared lock, including this claim; 0 = no limit. If claims differ,
+ *     each is checked against its own limit
  */
 public record Place(LockMode mode, int permits) {
 
@@ -21,10 +22,10 @@ public record Place(LockMode mode, int permits) {
     private static final Pattern SHARED = Pattern.compile("s\\d{1,10}");
 
     /**
-     * Reads what {@link #kind()} wrote. A kind that this version does not know is of a later one, and keeps all others out.
+     * Parses the result of {@link #kind()}. An unknown kind comes from a later version and is treated as exclusive.
      *
-     * @param kind as a store has it
-     * @return where such a claim stands
+     * @param kind the stored string
+     * @return the mode and permit limit
      */
     public static Place ofKind(String kind) {
         return !kind.equals(EXCLUSIVE) && SHARED.matcher(kind).matches()
@@ -33,19 +34,19 @@ public record Place(LockMode mode, int permits) {
     }
 
     /**
-     * Returns the kind of the claim as stores write it: {@code x} = exclusive, {@code s} and the permits = shared.
+     * Returns the stored form: {@code x} for exclusive, or {@code s} followed by the permit limit for shared.
      *
-     * @return a word
+     * @return a string without spaces
      */
     public String kind() {
         return mode == LockMode.EXCLUSIVE ? EXCLUSIVE : "s" + permits;
     }
 
     /**
-     * Applies the rule.
+     * Counts the holders in a queue.
      *
      * @param queue all claims of one lock, in the order of their arrival
-     * @return how many of them, from the first, have the lock
+     * @return how many claims at the head of the queue hold the lock
      */
     public static int holders(List<Place> queue) {
         int holders = 0;

@@ -6,22 +6,22 @@ import java.time.Duration;
 public sealed interface Renewal {
 
     /**
-     * The lease runs on.
+     * The lease was extended.
      *
      * @param validFromNanos a {@link System#nanoTime()} reading <em>not later</em> than the moment from which the store
-     *     counts the prolonged lease
-     * @param lease its length, without lock-delay
+     *     counts the extended lease
+     * @param lease the length of the lease, without lock-delay
      */
     record Renewed(long validFromNanos, Duration lease) implements Renewal {}
 
-    /** This holder does not have the lock with this token: the lease is over. */
+    /** The holder no longer holds the lock with this token: the lease is lost. */
     record NotHeld() implements Renewal {}
 
     /**
-     * It is not known whether the lease was renewed. For a single grant, if the store has several servers, of which one did not
-     * reply.
+     * The outcome of the renewal is unknown. Applies to a single grant, for example if one of the store's servers did
+     * not reply.
      *
-     * @param cause why
+     * @param cause the failure
      */
     record Unknown(Throwable cause) implements Renewal {}
 }

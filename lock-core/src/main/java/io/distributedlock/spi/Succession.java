@@ -4,10 +4,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The replies to a release and to the claim behind it.
+ * The replies to a release and to the claim that follows it.
  *
  * @param released whether the first holder had the grant
- * @param acquired the grant of the next
+ * @param acquired the grant of the next claim
  * @deprecated the engine releases and acquires in two calls
  */
 @Deprecated

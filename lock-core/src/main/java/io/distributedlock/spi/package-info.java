@@ -1,4 +1,4 @@
-/** For authors of stores. Applications do not need it. */
+/** The service provider interface (SPI) for authors of backends. Applications do not need it. */
 @NullMarked
 package io.distributedlock.spi;
 

@@ -19,7 +19,7 @@ final class QueueRenewals {
 
     private static final int RENEWED_TOGETHER = 200;
 
-    /** So long, leases that were renewed wait for the others of their request. The engine renews those again soon. */
+    /** How long successful renewals wait for the rest of their request. The engine soon retries the rest. */
     private static final Duration RENEWED_WITHIN = Duration.ofSeconds(1);
 
     private final QueueBackend backend;

@@ -8,8 +8,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Keeps all but a limited number of requests here until others have got their replies. A server that stalls for some seconds would
- * otherwise have to answer thousands of callers that have given up, before it renews a lease.
+ * Limits the number of requests in flight, and queues the rest. Without a limit, a server that stalls for some seconds
+ * would have to answer thousands of callers that have given up before it could renew a lease.
  */
 public final class Bulkhead {
 
@@ -39,18 +39,18 @@ public final class Bulkhead {
     private final Queue<Request<?>> waiting = new ConcurrentLinkedQueue<>();
     private final Semaphore places;
 
-    /** @param atOnce how many requests may be without a reply */
+    /** @param atOnce the maximum number of requests in flight */
     public Bulkhead(int atOnce) {
         places = new Semaphore(atOnce);
     }
 
     /**
-     * Sends a request when there is a place for it.
+     * Sends a request as soon as the limit allows.
      *
-     * @param request sends it
-     * @param isWanted whether a caller still waits for the reply; asked when its turn comes
+     * @param request sends the request
+     * @param isWanted whether a caller still waits for the reply; checked just before sending
      * @param <T> type of the reply
-     * @return its reply; cancelled if it was not sent, because no caller waited any more
+     * @return the reply; cancelled if the request was not sent because no caller was waiting any more
      */
     public <T> CompletableFuture<T> send(Supplier<CompletableFuture<T>> request, BooleanSupplier isWanted) {
         CompletableFuture<T> reply = new CompletableFuture<>();

@@ -8,7 +8,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** Threads that never keep an application from ending. */
+/** Creates daemon threads, which never prevent the JVM from exiting. */
 public final class DaemonThreads {
 
     private static final long AWAIT_MILLIS = 1_000;
@@ -22,7 +22,7 @@ public final class DaemonThreads {
         return thread;
     }
 
-    /** Waits a short time for a task that should notice by itself that it is not needed any more. */
+    /** Waits briefly for a thread that is expected to end by itself. */
     public static void await(@Nullable Thread task) {
         if (task != null) {
             try {
@@ -33,21 +33,21 @@ public final class DaemonThreads {
         }
     }
 
-    /** Names its threads {@code prefix-1}, {@code prefix-2} and so on. */
+    /** Returns a factory that names its threads {@code prefix-1}, {@code prefix-2} and so on. */
     public static ThreadFactory factory(String prefix) {
         AtomicInteger number = new AtomicInteger();
         return task -> thread(prefix + "-" + number.incrementAndGet(), task);
     }
 
     /**
-     * Returns a timer of one thread for tasks that do not block. A cancelled task leaves it at once; a timer that was shut
-     * down drops what it still had, and ignores new tasks.
+     * Returns a single-threaded timer for tasks that do not block. Cancelled tasks are removed immediately. After
+     * shutdown, the timer drops pending tasks and ignores new ones.
      */
     public static ScheduledExecutorService timer(String name) {
         return timer(name, new ThreadPoolExecutor.DiscardPolicy());
     }
 
-    /** Returns such a timer that treats new tasks in another way once it was shut down. */
+    /** Returns a timer like {@link #timer(String)}, with a handler for tasks that are submitted after shutdown. */
     public static ScheduledExecutorService timer(String name, RejectedExecutionHandler afterShutdown) {
         ScheduledThreadPoolExecutor timer =
                 new ScheduledThreadPoolExecutor(1, task -> thread(name, task), afterShutdown);
@@ -57,10 +57,10 @@ public final class DaemonThreads {
     }
 
     private static Thread thread(String name, Runnable task) {
-        // Without the thread locals of the caller: they are not for a thread that outlives its call.
+        // Do not inherit the caller's thread locals: this thread outlives the call.
         Thread thread = new Thread(null, task, name, 0, false);
         thread.setDaemon(true);
-        // For code of the application that looks up classes. The default depends on the JDK and the caller.
+        // For application code that loads classes. The default depends on the JDK and the caller.
         thread.setContextClassLoader(DaemonThreads.class.getClassLoader());
         return thread;
     }

@@ -1,10 +1,10 @@
 package io.distributedlock.spi.support;
 
-/** Stands in a {@link TimerHeap} and carries its place itself: it is found there without a search, and costs no object. */
+/** An entry of a {@link TimerHeap}. It stores its own heap index, so finding it needs no search and no extra object. */
 public abstract class HeapEntry {
 
     static final int NOWHERE = -1;
 
-    /** Belongs to the heap, and is guarded like it. */
+    /** Owned by the heap, and guarded by the same lock. */
     int place = NOWHERE;
 }

@@ -10,25 +10,28 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What a store did with a lock that was taken and released at once. For health checks: nothing less shows a missing right, a full
- * disk or a server that can only be read.
+ * The result of acquiring a lock and releasing it immediately. Health checks use it, because only a real write reveals
+ * a missing permission, a full disk or a read-only server.
  *
- * @param roundTrip how long it took to grant or refuse the lock
- * @param grant the grant, which is over; empty if others have the lock
+ * @param roundTrip how long the store took to grant or refuse the lock
+ * @param grant the grant, already released; empty if others hold the lock
  */
 public record LockTrial(Duration roundTrip, Optional<LockGrant> grant) {
 
-    /** A lock that all instances check at the same time. No lock of an application is called so: names are not blank. */
+    /**
+     * The lock that all instances check concurrently. It cannot collide with application locks, whose names are never
+     * blank.
+     */
     public static final String SHARED_NAME = "";
 
-    /** After so long, the store forgets what a failed trial left. */
+    /** Whatever a failed trial leaves in the store expires after this time. */
     private static final Duration LEASE = Duration.ofSeconds(5);
 
     /**
-     * Makes a claim of the backend itself.
+     * Creates a claim for the backend's internal use.
      *
      * @param name the lock
-     * @param purpose what others see as its holder
+     * @param purpose shown to others as the holder
      * @return a claim that does not wait
      */
     public static LockClaim claim(String name, String purpose) {
@@ -37,11 +40,11 @@ public record LockTrial(Duration roundTrip, Optional<LockGrant> grant) {
     }
 
     /**
-     * Takes a lock and releases it.
+     * Acquires a lock and releases it.
      *
-     * @param backend the store
+     * @param backend the backend to test
      * @param claim which lock, for whom
-     * @return exceptional if either failed
+     * @return the result; fails if either request failed
      */
     public static CompletableFuture<LockTrial> run(LockBackend backend, LockClaim claim) {
         long sent = Environment.SYSTEM.nanoTime();
@@ -49,10 +52,10 @@ public record LockTrial(Duration roundTrip, Optional<LockGrant> grant) {
                 .handle((grant, failure) -> {
                     Duration roundTrip = Duration.ofNanos(Environment.SYSTEM.nanoTime() - sent);
                     if (failure != null && Causes.unwrap(failure) instanceof LaterVersionException) {
-                        // An instance of a later version has the lock in a way that is unknown here. The store works.
+                        // An instance of a later version holds the lock in an unknown format. The store itself works.
                         return CompletableFuture.completedFuture(new LockTrial(roundTrip, Optional.empty()));
                     }
-                    // Also after a failure: the lock may have been granted.
+                    // Release after a failure too: the lock may have been granted.
                     CompletableFuture<Boolean> released = backend.release(claim, Duration.ZERO);
                     return failure != null
                             ? CompletableFuture.<LockTrial>failedFuture(failure)
@@ -62,12 +65,12 @@ public record LockTrial(Duration roundTrip, Optional<LockGrant> grant) {
     }
 
     /**
-     * Takes the two permits of a lock, lets a third claim wait, and releases to it. For stores in which sharing and waiting need
-     * further rights. What a trial that failed leaves behind expires.
+     * Tests a hand-off: acquires both permits of a lock, queues a third claim, and releases the permits. For stores in
+     * which sharing and waiting need additional permissions. Whatever a failed trial leaves behind expires.
      *
-     * @param backend a store that handles the requests for a lock in their order
-     * @param name a lock that no other claim wants
-     * @return whether the claim that waited got the lock. Exceptional if a request failed
+     * @param backend a backend that handles the requests for a lock in order
+     * @param name a lock that no other claim uses
+     * @return whether the waiting claim acquired the lock. Fails if a request failed
      */
     public static CompletableFuture<Boolean> handsOff(LockBackend backend, String name) {
         LockClaim first = claim(name, "health check").shared(2);

@@ -10,12 +10,12 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Repeats releases that failed, after pauses that double. Those whose pause has grown to a second wait together: one of them is
- * sent each second, and all others when it succeeds. So a store that is away for long is not flooded.
+ * Retries failed releases with exponential backoff. Releases whose backoff has reached one second share a queue: one of
+ * them is sent each second, and all others follow when it succeeds. This avoids flooding a store during a long outage.
  */
 public final class ReleaseRetries {
 
-    /** Between two attempts of the releases that wait together. */
+    /** The maximum backoff, which is also the interval between attempts from the shared queue. */
     public static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
 
     private record Release(Supplier<CompletableFuture<?>> request, BooleanSupplier isWanted) {}
@@ -27,15 +27,15 @@ public final class ReleaseRetries {
     private final List<Release> waiting = new ArrayList<>();
     private boolean planned;
 
-    /** @param alarms start each attempt */
+    /** @param alarms schedules the attempts */
     public ReleaseRetries(Alarms alarms) {
         this(alarms, Environment.SYSTEM::random);
     }
 
     /**
-     * For tests that have to be repeatable.
+     * Creates an instance for tests that must be repeatable.
      *
-     * @param alarms start each attempt
+     * @param alarms schedules the attempts
      * @param random supplies the jitter, on the thread that needs it
      */
     public ReleaseRetries(Alarms alarms, Supplier<RandomGenerator> random) {
@@ -44,11 +44,11 @@ public final class ReleaseRetries {
     }
 
     /**
-     * Repeats a release until it succeeds.
+     * Retries a release until it succeeds.
      *
-     * @param request sends it; must not block
-     * @param isWanted asked before each attempt: {@code false} ends the attempts
-     * @param pause before the first of them
+     * @param request sends the release; must not block
+     * @param isWanted checked before each attempt: {@code false} ends the retries
+     * @param pause the delay before the first retry
      */
     public void repeat(Supplier<CompletableFuture<?>> request, BooleanSupplier isWanted, Duration pause) {
         later(new Release(request, isWanted), pause);
@@ -73,7 +73,7 @@ public final class ReleaseRetries {
         }
     }
 
-    /** By chance, because the store may refuse only some of them. */
+    /** Picks a release at random, because the store may refuse only some of them. */
     private void sendAny() {
         Release any;
         synchronized (this) {

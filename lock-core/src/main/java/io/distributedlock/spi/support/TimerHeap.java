@@ -7,15 +7,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tasks by their times, the earliest first: a heap whose entries can be moved and taken out. Its times stand side by
- * side, and a node has many branches, because among very many entries it is not comparing that takes long but fetching.
- * Not thread-safe.
+ * A priority queue of deadlines whose entries can be rescheduled and removed. It is an 8-ary min-heap with the
+ * deadlines in one array: with many entries, cache misses cost more than comparisons. Not thread-safe.
  *
  * <p>Times are readings of the monotonic clock, which may overflow: they are subtracted, never compared.
  */
 public final class TimerHeap<T extends HeapEntry> {
 
-    /** As many times as are fetched together. */
+    /** As many deadlines as fit into a cache line. */
     private static final int BRANCHES = 8;
 
     private static final int LEAST_ROOM = 16;
@@ -24,12 +23,12 @@ public final class TimerHeap<T extends HeapEntry> {
     private @Nullable HeapEntry[] entries = new HeapEntry[LEAST_ROOM];
     private int size;
 
-    /** Whether it has no entry. */
+    /** Whether the heap is empty. */
     public boolean isEmpty() {
         return size == 0;
     }
 
-    /** How many entries it has. */
+    /** Returns the number of entries. */
     public int size() {
         return size;
     }
@@ -39,24 +38,24 @@ public final class TimerHeap<T extends HeapEntry> {
         return entry.place != HeapEntry.NOWHERE;
     }
 
-    /** The entry with the earliest time. There must be one. */
+    /** Returns the entry with the earliest time. The heap must not be empty. */
     public T first() {
         return at(0);
     }
 
-    /** Takes out the entry with the earliest time. There must be one. */
+    /** Removes and returns the entry with the earliest time. The heap must not be empty. */
     public T removeFirst() {
         T first = first();
         remove(first);
         return first;
     }
 
-    /** The earliest time. There must be an entry. */
+    /** Returns the earliest time. The heap must not be empty. */
     public long firstTime() {
         return times[0];
     }
 
-    /** From now on at this time, or at this time instead of another. */
+    /** Adds the entry with this time, or reschedules it. */
     public void put(T entry, long time) {
         if (!contains(entry)) {
             resize(size + 1);
@@ -65,14 +64,14 @@ public final class TimerHeap<T extends HeapEntry> {
         settle(entry.place, entry, time);
     }
 
-    /** At this time unless it stands at an earlier one. */
+    /** Like {@link #put}, unless the entry already has an earlier time. */
     public void putEarlier(T entry, long time) {
         if (!contains(entry) || time - times[entry.place] < 0) {
             put(entry, time);
         }
     }
 
-    /** The heir takes over the place of an entry, if it has one. */
+    /** Replaces an entry with a successor that inherits its time. Does nothing if the entry is not in the heap. */
     public void replace(T entry, T heir) {
         if (contains(entry)) {
             set(entry.place, heir, times[entry.place]);
@@ -80,7 +79,7 @@ public final class TimerHeap<T extends HeapEntry> {
         }
     }
 
-    /** Takes out an entry, if it is there. */
+    /** Removes an entry, if present. */
     public void remove(T entry) {
         if (!contains(entry)) {
             return;
@@ -96,7 +95,7 @@ public final class TimerHeap<T extends HeapEntry> {
         resize(size);
     }
 
-    /** All entries, in no order. */
+    /** Returns all entries, in no particular order. */
     public List<T> toList() {
         List<T> all = new ArrayList<>(size);
         for (int i = 0; i < size; i++) {
@@ -105,7 +104,7 @@ public final class TimerHeap<T extends HeapEntry> {
         return all;
     }
 
-    /** Puts an entry into the gap, or where the gap has to go so that the order is kept. */
+    /** Inserts an entry at a vacant index, sifting it up or down to restore the heap order. */
     private void settle(int start, HeapEntry entry, long time) {
         int gap = start;
         while (gap > 0 && time - times[parent(gap)] < 0) {
@@ -129,7 +128,7 @@ public final class TimerHeap<T extends HeapEntry> {
         return (place - 1) / BRANCHES;
     }
 
-    /** Beyond the last entry when there is none. */
+    /** Returns an index past the last entry if the parent has no children. */
     private int earliestChild(int parent) {
         int first = parent * BRANCHES + 1;
         int earliest = first;
@@ -151,7 +150,7 @@ public final class TimerHeap<T extends HeapEntry> {
         entry.place = place;
     }
 
-    /** Room for as many, and not for many more. */
+    /** Grows or shrinks the arrays to fit this number of entries. */
     private void resize(int wanted) {
         int room = times.length;
         if (wanted > room || (wanted < room / 4 && room > LEAST_ROOM)) {
@@ -161,7 +160,7 @@ public final class TimerHeap<T extends HeapEntry> {
         }
     }
 
-    @SuppressWarnings("unchecked") // nothing else was put in
+    @SuppressWarnings("unchecked") // only instances of T are added
     private T at(int place) {
         return (T) entry(place);
     }
