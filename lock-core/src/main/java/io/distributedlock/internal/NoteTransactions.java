@@ -12,7 +12,7 @@ public interface NoteTransactions {
     /**
      * Tells whether a note has to wait for the calling thread's transaction.
      *
-     * @param lease whose note it is
+     * @param lease the lease that writes the note
      * @return {@code false} if the note can be written now
      * @throws IllegalStateException if it would have to wait for a transaction that it cannot join
      */

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * How a claim stands in the queue of its lock. One rule covers every kind of lock on every store: claims stand in the
- * order in which the store received them, and the holders are always the first of them. Going from the first, a claim has
- * the lock as long as it can be beside those before it.
+ * The lock mode and permit limit of a queued claim. One rule covers every kind of lock in every store: claims are
+ * queued in the order in which the store received them (FIFO), and the holders are always at the head of the queue. A
+ * claim holds the lock if all claims ahead of it do and it is compatible with them.
  *
  * <p>No claim starves: a writer waits only for the readers ahead of it, because later readers queue behind it.
  *

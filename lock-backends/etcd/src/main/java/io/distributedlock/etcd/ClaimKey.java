@@ -14,15 +14,15 @@ import java.net.URLEncoder;
 import java.util.Collection;
 
 /**
- * A claim as etcd has it: a key below its lock. The value is its {@linkplain Place#kind kind}, then the holder, then who that is.
- * The last two are {@code -} if the place is kept without an owner. A value that cannot be read is of a later version, and keeps
- * others out.
+ * A claim as stored in etcd: a key under its lock's prefix. The value consists of the {@linkplain Place#kind kind}, the
+ * holder and the holder info. The last two are {@code -} if the lock stays taken without an owner. An unreadable value
+ * comes from a later version and is treated as exclusive.
  *
- * @param created the revision in which the key was made: the order of the queue, and the origin of the token
+ * @param created the key's create revision, which determines the queue order and the token
  */
 record ClaimKey(String key, long created, Place place, String holder, String info) {
 
-    /** A grant can have one less: a forced release returns the last. */
+    /** A grant can use all but the last of these tokens, which is reserved for a forced release. */
     static final int TOKENS_PER_GRANT = 128;
 
     private static final String NO_OWNER = "-";
@@ -35,7 +35,7 @@ record ClaimKey(String key, long created, Place place, String holder, String inf
                 : new ClaimKey(key, entry.getCreateRevision(), new Place(LockMode.EXCLUSIVE, 0), NO_OWNER, "");
     }
 
-    /** Returns the text itself if it was not encoded by this version. */
+    /** Returns the string unchanged if it was not encoded by this version. */
     private static String decode(String holder) {
         try {
             return URLDecoder.decode(holder, UTF_8);
@@ -58,7 +58,7 @@ record ClaimKey(String key, long created, Place place, String holder, String inf
         return ByteSequence.from(String.join(" ", kind, holder, info), UTF_8);
     }
 
-    /** @return how many of these claims, from the first, have the lock */
+    /** @return Returns how many claims at the head of this queue hold the lock. */
     static int holders(Collection<ClaimKey> queue) {
         return Place.holders(queue.stream().map(ClaimKey::place).toList());
     }
@@ -72,12 +72,12 @@ record ClaimKey(String key, long created, Place place, String holder, String inf
         return created * TOKENS_PER_GRANT;
     }
 
-    /** Returns a token above all of a claim that was created in this revision, and below all of later ones. */
+    /** Returns a token above all tokens of the claim created in this revision, and below those of later claims. */
     static long lastToken(long created) {
         return (created + 1) * TOKENS_PER_GRANT - 1;
     }
 
-    /** etcd does not tell when a key was made. */
+    /** etcd does not record when a key was created. */
     LockInfo.Holder asHolder() {
         return new LockInfo.Holder(holder, token(), place.mode(), null, HolderInfo.decoded(info));
     }

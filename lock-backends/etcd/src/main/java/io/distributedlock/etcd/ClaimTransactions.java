@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 /** Writes, reads and deletes the keys of claims, each in one transaction. */
 final class ClaimTransactions {
 
-    /** How many claims an exclusive claim reads: itself, and those right before it. */
+    /** How many keys an exclusive claim reads: its own, and those directly ahead of it. */
     static final int WINDOW = 8;
 
     private static final GetOption QUEUE = byCreation(SortOrder.ASCEND).build();
@@ -38,7 +38,7 @@ final class ClaimTransactions {
     private final EtcdConnection connection;
     private final OwnKeys own;
 
-    /** Deletions without a reply so far, by lock. */
+    /** Deletions in flight, by lock. */
     private final Map<String, CompletableFuture<?>> deletions = new ConcurrentHashMap<>();
 
     ClaimTransactions(EtcdConnection connection, OwnKeys own) {
@@ -57,23 +57,23 @@ final class ClaimTransactions {
         return claim.mode() == LockMode.EXCLUSIVE;
     }
 
-    /** The first key alone tells whether an exclusive claim has the lock, or would get it. */
+    /** The first key alone determines whether an exclusive claim holds the lock, or would get it. */
     private static GetOption deciding(LockClaim claim) {
         return isExclusive(claim) ? FIRST : QUEUE;
     }
 
-    /** @param lock how the keys of its claims begin */
+    /** @param lock the key prefix of the lock */
     CompletableFuture<QueueSnapshot> read(String lock) {
         return read(lock, QUEUE);
     }
 
-    /** Returns whether a new claim would have the lock at once. */
+    /** Returns whether a new claim would be granted immediately. */
     CompletableFuture<Boolean> hasRoomFor(String lock, LockClaim claim) {
         return read(lock, deciding(claim))
                 .thenApply(queue -> queue.hasRoomFor(new Place(claim.mode(), claim.permits())));
     }
 
-    /** Reads an exclusive claim whose revision is known, and the claims right before it. */
+    /** Reads an exclusive claim whose revision is known, and the claims directly ahead of it. */
     CompletableFuture<QueueSnapshot> readUpTo(OwnKey claim) {
         GetOption window = byCreation(SortOrder.DESCEND)
                 .withMaxCreateRevision(claim.created)
@@ -91,7 +91,7 @@ final class ClaimTransactions {
                 .thenApply(reply -> QueueSnapshot.of(reply, reply.getHeader().getRevision()));
     }
 
-    /** Enters the claim, unless it is there already, and reads the queue: for a new exclusive claim, only its end. */
+    /** Enqueues the claim unless it is already queued, and reads the queue: only its tail for a new exclusive claim. */
     CompletableFuture<QueueSnapshot> enter(OwnKey claim) {
         claim.created = 0;
         Op queue = Op.get(bytes(claim.lock), QUEUE);
@@ -114,7 +114,7 @@ final class ClaimTransactions {
                 last, reply.getHeader().getRevision(), last.getKvs().size() >= WINDOW);
     }
 
-    /** @return whether the claim was there, and had the lock */
+    /** @return Deletes a claim of this instance. Returns whether it existed and held the lock. */
     CompletableFuture<Boolean> delete(OwnKey claim) {
         claim.leaving = true;
         CompletableFuture<Boolean> deleted = (claim.held
@@ -130,7 +130,7 @@ final class ClaimTransactions {
         return deleted;
     }
 
-    /** Deletes a claim of any instance. Returns whether it was there. */
+    /** Deletes a claim of any instance. Returns whether it existed. */
     CompletableFuture<Boolean> delete(ClaimKey claim) {
         return delete(claim.key(), claim.created());
     }
@@ -153,9 +153,9 @@ final class ClaimTransactions {
     }
 
     /**
-     * The place stays taken, without an owner.
+     * Removes the owner of a claim, so that the lock stays taken without one.
      *
-     * @return whether the claim was there, and had the lock
+     * @return whether the claim existed and held the lock
      */
     CompletableFuture<Boolean> disown(OwnKey claim) {
         return change(claim, put(claim, ClaimKey.valueWithoutOwner(claim.claim)));
@@ -171,7 +171,7 @@ final class ClaimTransactions {
                 .thenApply(reply -> reply.isSucceeded() && queueOf(reply).isHeldBy(claim.key));
     }
 
-    /** The value has the holder in it. It tells claims of the same key apart as long as no reply has told the revision. */
+    /** Until a reply has reported the revision, the holder in the value distinguishes claims that use the same key. */
     private static Cmp isThere(OwnKey claim) {
         return new Cmp(
                 bytes(claim.key),
@@ -181,7 +181,7 @@ final class ClaimTransactions {
                         : CmpTarget.createRevision(claim.created));
     }
 
-    /** Reads several keys at once. Returns those that are there. */
+    /** Reads several keys in one request. Returns those that exist. */
     CompletableFuture<Map<String, ClaimKey>> find(Collection<String> keys) {
         Op[] reads =
                 keys.stream().map(key -> Op.get(bytes(key), GetOption.DEFAULT)).toArray(Op[]::new);

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The etcd leases with which the keys of notes without text expire. Many keys share one, and none is ever renewed. */
+/** The etcd leases that expire the keys of notes without text. Many keys share a lease, and none is ever renewed. */
 final class EmptyNoteLeases {
 
     private static final Duration SHARED_FOR = Duration.ofMinutes(10);

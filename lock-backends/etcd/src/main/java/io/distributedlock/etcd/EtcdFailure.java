@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.Serial;
 import java.util.concurrent.TimeoutException;
 
-/** etcd refused a request, or its result is unknown. The message names the fix where repeating does not help. */
+/** etcd refused a request, or its outcome is unknown. The message names the fix if a retry cannot help. */
 final class EtcdFailure extends IOException {
 
     @Serial
@@ -25,12 +25,12 @@ final class EtcdFailure extends IOException {
         return new EtcdFailure("etcd at %s: %s%s".formatted(address, reason, fix(reason)), cause);
     }
 
-    /** Whether etcd does not have the lease of a request any more, nor the keys that hung on it. */
+    /** Whether the lease of a request no longer exists in etcd, and so neither do the keys attached to it. */
     static boolean isLeaseGone(Throwable failure) {
         return String.valueOf(Causes.unwrap(failure).getMessage()).contains("requested lease not found");
     }
 
-    /** Whether etcd did not reply or says that it cannot work. Otherwise it refused this request only. */
+    /** Whether etcd did not reply or reported itself unavailable, rather than refusing only this request. */
     boolean isOutage() {
         return getCause() instanceof TimeoutException
                 || String.valueOf(getMessage()).contains("UNAVAILABLE");

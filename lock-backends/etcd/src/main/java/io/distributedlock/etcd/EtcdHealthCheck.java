@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Acquires and releases a lock of its own, and looks for versions of etcd that end leases too early. */
+/** Acquires and releases a dedicated lock, and detects etcd versions that expire leases too early. */
 final class EtcdHealthCheck {
 
     private static final Duration WAIT_TIME = Duration.ofSeconds(1);
@@ -39,7 +39,7 @@ final class EtcdHealthCheck {
                         findings(), (trial, found) -> new BackendStatus(trial.roundTrip(), null, lease.time(), found));
     }
 
-    /** Asked for once: each question opens a connection. */
+    /** Cached, because each status request opens a connection. */
     private CompletableFuture<List<String>> findings() {
         List<String> known = findings;
         if (known != null) {
@@ -55,7 +55,7 @@ final class EtcdHealthCheck {
                 .whenComplete((found, failure) -> findings = found);
     }
 
-    /** Only another leader ends leases too early, so there must be several members. */
+    /** Leases expire too early only after a leader change, so a cluster of one member is not affected. */
     private CompletableFuture<Optional<String>> version(List<Member> members) {
         Optional<URI> member = members.stream()
                 .filter(known -> members.size() > 1)

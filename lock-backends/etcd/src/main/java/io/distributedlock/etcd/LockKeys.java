@@ -5,7 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.net.URLEncoder;
 
 /**
- * How keys begin: {@code <root>/<namespace>/<lock>/}. What follows is the etcd lease of the claim's instance and a number.
+ * Builds key prefixes of the form {@code <root>/<namespace>/<lock>/}. A claim's key continues with the etcd lease of
+ * its instance and a number.
  *
  * @param prefix root and namespace, with a slash at the end
  */
@@ -23,12 +24,12 @@ record LockKeys(String prefix) {
         return new LockKeys(root + "/" + URLEncoder.encode(namespace, UTF_8) + "/");
     }
 
-    /** Returns how the keys of all claims of this lock begin. */
+    /** Returns the key prefix of all claims of this lock. */
     String of(String lock) {
         return prefix + URLEncoder.encode(lock, UTF_8) + "/";
     }
 
-    /** Returns the key of the note beside a lock, which is none of its claims, nor of any other lock. */
+    /** Returns the key of a lock's note, which lies outside the claim prefix of every lock. */
     String note(String lock) {
         return prefix + URLEncoder.encode(lock, UTF_8) + "!note";
     }

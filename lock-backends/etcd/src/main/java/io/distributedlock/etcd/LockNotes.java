@@ -13,7 +13,7 @@ import io.etcd.jetcd.options.PutOption;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
-/** The notes beside locks: each is a key, which has an etcd lease only while it has no text. */
+/** The notes attached to locks. Each is a key, which has an etcd lease only while it has no text. */
 final class LockNotes {
 
     private final EtcdConnection connection;
@@ -31,7 +31,7 @@ final class LockNotes {
         return StoredNote.change(() -> read(key), change, note -> write(key, note));
     }
 
-    /** etcd does not tell when a key was written. */
+    /** etcd does not record when a key was written. */
     private CompletableFuture<Versioned<Long>> read(ByteSequence key) {
         return connection
                 .send(client -> client.getKVClient().get(key))

@@ -8,11 +8,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The queue of a lock.
+ * The queue of a lock at one revision.
  *
- * @param claims in the order of their creation
- * @param revision in which they were read
- * @param isPartial whether it is only one exclusive claim and those right before it: at least one, if there are any
+ * @param claims the claims, in the order of their creation
+ * @param revision the revision at which they were read
+ * @param isPartial whether the snapshot has only one exclusive claim and those directly ahead of it: at least one, if
+ *     there are any
  */
 record QueueSnapshot(List<ClaimKey> claims, long revision, boolean isPartial) {
 
@@ -41,7 +42,7 @@ record QueueSnapshot(List<ClaimKey> claims, long revision, boolean isPartial) {
         return claims.stream().filter(claim -> claim.key().equals(key)).findFirst();
     }
 
-    /** Whether it tells if this key has the lock. A part of a queue tells that only of its last claim. */
+    /** Whether the snapshot shows if this key holds the lock. A partial snapshot shows that only for its last claim. */
     boolean shows(String key) {
         return isPartial
                 ? !claims.isEmpty() && claims.get(claims.size() - 1).key().equals(key)
@@ -52,7 +53,7 @@ record QueueSnapshot(List<ClaimKey> claims, long revision, boolean isPartial) {
         return holders().stream().anyMatch(holder -> holder.key().equals(key));
     }
 
-    /** Whether one more claim would have the lock at once. */
+    /** Whether one more claim would be granted immediately. */
     boolean hasRoomFor(Place place) {
         List<Place> all = Stream.concat(claims.stream().map(ClaimKey::place), Stream.of(place))
                 .toList();

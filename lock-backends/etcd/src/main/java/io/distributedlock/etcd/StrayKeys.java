@@ -7,15 +7,15 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Deletes keys that hang on the etcd lease of this instance, but that no claim wants any more. A request whose reply was lost may
- * have left one, and it would block its lock for as long as this instance lives.
+ * Deletes orphaned keys: those attached to this instance's etcd lease that no claim needs any more. A request whose
+ * reply was lost may leave such a key, which would block its lock for as long as this instance lives.
  */
 final class StrayKeys {
 
     /** A request reaches etcd within this time, or not at all. */
     private static final long LATE = Duration.ofMinutes(1).toNanos();
 
-    /** The next search finds the others. */
+    /** The batch size. The next search finds the remaining keys. */
     private static final int AT_ONCE = 100;
 
     private final EtcdConnection connection;
@@ -30,7 +30,9 @@ final class StrayKeys {
         this.claims = claims;
     }
 
-    /** To be called every few seconds. Does nothing unless a request has failed. */
+    /**
+     * Finds and deletes orphaned keys; call it every few seconds. Does nothing unless a request has failed recently.
+     */
     void search(long lease) {
         if (!connection.hasFailedWithin(LATE)) {
             return;
@@ -41,7 +43,7 @@ final class StrayKeys {
                 .send(client -> client.getLeaseClient().timeToLive(lease, withKeys))
                 .thenCompose(found -> claims.find(found.getKeys().stream()
                         .map(key -> key.toString(UTF_8))
-                        // The client of an application may put a namespace before all keys.
+                        // The application's client may prefix all keys with a namespace.
                         .filter(key -> key.contains(locks.prefix()))
                         .map(key -> key.substring(key.indexOf(locks.prefix())))
                         .filter(key -> !own.contains(key))

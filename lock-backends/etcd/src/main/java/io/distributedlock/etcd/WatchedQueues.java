@@ -23,8 +23,8 @@ final class WatchedQueues {
     private final Map<String, Open> watched = new ConcurrentHashMap<>();
 
     /**
-     * @param look tells a claim by its holder that it may have the lock
-     * @param executor for what must not run while the client holds its own monitors
+     * @param look takes a holder, and makes its claim poll
+     * @param executor runs tasks that must not run while the client holds its monitors
      */
     WatchedQueues(EtcdConnection connection, Consumer<String> look, Executor executor) {
         this.connection = connection;
@@ -35,7 +35,7 @@ final class WatchedQueues {
     /**
      * Wakes the claim when its turn has come.
      *
-     * @param queue as it was when the claim entered it
+     * @param queue the queue when the claim entered it
      */
     void await(OwnKey claim, QueueSnapshot queue) {
         Open open = watched.compute(claim.lock, (lock, known) -> {
@@ -52,14 +52,14 @@ final class WatchedQueues {
                 .isPrefix(true)
                 .withRevision(snapshot.revision() + 1)
                 .build();
-        // After an error the client would go on, but may have missed events.
+        // After an error the client would resume, but may have missed events.
         Runnable end = () -> executor.execute(() -> end(lock, queue));
         Watch.Listener listener = Watch.listener(queue::changed, error -> end.run(), end);
         return new Open(
                 queue, connection.client().getWatchClient().watch(ByteSequence.from(lock, UTF_8), option, listener));
     }
 
-    /** Its claims look for themselves, and the first of them opens a new watch. */
+    /** Closes a watch that has failed. Its claims fall back to polling, and the first poll opens a new watch. */
     private void end(String lock, WatchedQueue queue) {
         Open open = watched.get(lock);
         if (open != null && open.queue() == queue && watched.remove(lock, open)) {
@@ -67,7 +67,7 @@ final class WatchedQueues {
         }
     }
 
-    /** The claim does not wait any more. Returns what etcd has of it if it has the lock by now. */
+    /** Removes a claim that no longer waits. Returns its key if it now holds the lock. */
     @Nullable
     ClaimKey leave(OwnKey claim) {
         Open open = watched.get(claim.lock);

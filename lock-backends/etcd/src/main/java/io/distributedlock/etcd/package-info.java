@@ -1,4 +1,4 @@
-/** Locks in etcd. */
+/** The backend for etcd. */
 @NullMarked
 package io.distributedlock.etcd;
 

@@ -7,8 +7,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 /**
- * The thread of MySQL or MariaDB that serves one connection. A commit that waits for a semi-synchronous replica outlives its
- * connection, and MySQL lets nobody end that wait.
+ * The MySQL or MariaDB thread that serves one connection. A commit that waits for a semi-synchronous replica outlives
+ * its connection, and MySQL offers no way to end that wait.
  */
 record MySqlSession(long id) {
 
@@ -19,7 +19,10 @@ record MySqlSession(long id) {
         }
     }
 
-    /** Whether it still runs a statement on this table. After a restart or a failover, another session may have the same id. */
+    /**
+     * Whether the session still runs a statement on this table. After a restart or a failover, another session may have
+     * the same id.
+     */
     boolean isBusyWith(String table, Connection other) {
         try (PreparedStatement find = other.prepareStatement("select 1 from information_schema.processlist"
                 + " where id = ? and id <> connection_id() and time >= 1 and instr(info, ?) > 0")) {

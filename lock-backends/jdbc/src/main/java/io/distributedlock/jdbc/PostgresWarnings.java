@@ -17,8 +17,7 @@ final class PostgresWarnings {
 
     static boolean isReplicationCancelled(Statement executed) throws SQLException {
         for (SQLWarning warning = executed.getWarnings(); warning != null; warning = warning.getNextWarning()) {
-            // The message is translated and has no error code of its own. If its origin is unknown, every warning
-            // counts.
+            // The message is localized and has no specific error code. If its origin is unknown, every warning counts.
             boolean notice = String.valueOf(warning.getSQLState()).startsWith("00");
             String file = sourceFile(warning);
             if (!notice && (file == null || file.endsWith("syncrep.c"))) {

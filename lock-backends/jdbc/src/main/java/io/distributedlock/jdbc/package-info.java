@@ -1,4 +1,4 @@
-/** Locks in a table of a database, on plain JDBC. */
+/** The backend for SQL databases, on plain JDBC. */
 @NullMarked
 package io.distributedlock.jdbc;
 

@@ -1,5 +1,5 @@
--- Locks: who has each of them, and who waits. The name of the table is lock.jdbc.table.
--- varchar_casesensitive distinguishes upper and lower case also with IGNORECASE=TRUE.
+-- One row per lock, with its holders and waiters. The table name must match lock.jdbc.table.
+-- varchar_casesensitive keeps names case-sensitive even with IGNORECASE=TRUE.
 create table if not exists distributed_lock (
     name varchar_casesensitive(700) primary key,
     version bigint not null,

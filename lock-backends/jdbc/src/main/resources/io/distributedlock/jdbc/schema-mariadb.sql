@@ -1,5 +1,5 @@
--- Locks: who has each of them, and who waits. The name of the table is lock.jdbc.table.
--- utf8mb4_nopad_bin tells upper from lower case and minds spaces at the end. 700 characters are 2800 bytes; an index takes 3072.
+-- One row per lock, with its holders and waiters. The table name must match lock.jdbc.table.
+-- utf8mb4_nopad_bin is sensitive to case and trailing spaces. 700 characters are 2800 bytes; the index limit is 3072.
 create table if not exists distributed_lock (
     name varchar(700) not null primary key,
     version bigint not null,

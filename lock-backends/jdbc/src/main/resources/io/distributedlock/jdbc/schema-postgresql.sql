@@ -1,5 +1,5 @@
--- Locks: who has each of them, and who waits. The name of the table is lock.jdbc.table.
--- Rows are written often: with room in their page, a write needs no new entry in the index.
+-- One row per lock, with its holders and waiters. The table name must match lock.jdbc.table.
+-- Rows are updated often. Free space in each page allows HOT updates, which need no new index entry.
 create table if not exists distributed_lock (
     name varchar(700) collate "C" primary key,
     version bigint not null,

@@ -13,14 +13,14 @@ import java.util.function.Supplier;
 import org.bson.Document;
 import org.jspecify.annotations.Nullable;
 
-/** Looks for what makes locks in a MongoDB less safe, or slower, than they could be. */
+/** Checks a MongoDB deployment for settings that make locks less safe or slower. */
 final class DeploymentCheck {
 
     private static final int WIRE_VERSION_OF_6_0 = 17;
 
     /**
-     * Renewals can fail for three election timeouts: the election may need two rounds, and the driver has to notice a
-     * primary that froze. Just before a renewal, a little more than half of a lease is left.
+     * Renewals can fail for three election timeouts: the election may need two rounds, and the driver has to detect a
+     * frozen primary. Just before a renewal, slightly more than half of a lease remains.
      */
     private static final int ELECTION_TIMEOUTS_PER_LEASE = 6;
 
@@ -30,7 +30,7 @@ final class DeploymentCheck {
     private final MongoClient client;
     private final @Nullable Duration leaseTime;
 
-    /** @param leaseTime that of most locks; {@code null} if it is unknown */
+    /** @param leaseTime the default lease time; {@code null} if it is unknown */
     DeploymentCheck(MongoClient client, @Nullable Duration leaseTime) {
         this.client = client;
         this.leaseTime = leaseTime;

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import org.bson.Document;
 import org.jspecify.annotations.Nullable;
 
-/** Reads, while claims of this instance wait, what is written to the locks that they wait for. */
+/** A change stream of the locks that claims of this instance wait for. Open only while claims wait. */
 final class LockNews {
 
     /** Claims at the front of a queue poll once a second. Each open stream costs the server work for every write. */
@@ -20,7 +20,7 @@ final class LockNews {
     /** The fourth field of a claim's line is its token, and begins with a minus sign while it waits. The eighth is its instance. */
     private static final String HOLDS_OR_IS_NEXT = "(?m)^(?:\\S+ ){3}[^- ](?:(?:\\S* ){4}|.*\\n(?:\\S+ ){7})";
 
-    /** After a failure. A single server has no news. */
+    /** The delay after a failure. A standalone server has no change streams. */
     private static final long PAUSE_NANOS = Duration.ofSeconds(5).toNanos();
 
     private final MongoCollection<Document> locks;
@@ -32,20 +32,22 @@ final class LockNews {
     private @Nullable Thread thread;
 
     /**
-     * @param instance what the text of a lock contains if the instance is part of it
-     * @param listener gets this text if a claim of the instance has the lock or is next
+     * @param instance the name that a lock's record contains if this instance has a claim in it
+     * @param listener receives the record if a claim of this instance holds the lock or is next
      */
     LockNews(MongoCollection<Document> locks, String instance, Consumer<String> listener) {
         this.locks = locks;
         this.listener = listener;
-        // A change that is as long as its document comes as a new document.
+        // An update that is as large as its document arrives as a replacement.
         List<String> queue = List.of("$updateDescription.updatedFields.queue", "$fullDocument.queue");
         ofThisInstance = List.of(
                 new Document("$project", new Document("queue", new Document("$ifNull", queue))),
                 new Document("$match", new Document("queue", new Document("$regex", HOLDS_OR_IS_NEXT + instance))));
     }
 
-    /** Whether they arrive now. Whoever asks needs them for some more seconds. */
+    /**
+     * Opens the stream if necessary, and keeps it open for some more seconds. Returns whether it delivers events now.
+     */
     boolean arrive() {
         usedNanos = System.nanoTime();
         if (!arriving) {

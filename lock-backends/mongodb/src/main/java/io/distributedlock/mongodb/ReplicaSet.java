@@ -12,14 +12,14 @@ import org.bson.Document;
  * @param upToDate voters with data that do not replicate with a delay
  * @param electionTimeout how long the members wait for a primary before they elect another
  * @param journaled whether a majority write waits for the disks
- * @param assumed whether the user may not read the configuration, so that defaults stand in for it
+ * @param assumed whether defaults are assumed, because the user may not read the configuration
  */
 record ReplicaSet(
         int voters, int withData, int upToDate, Duration electionTimeout, boolean journaled, boolean assumed) {
 
     static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofSeconds(10);
 
-    /** From the {@code config} in the reply to {@code replSetGetConfig}. */
+    /** Parses the {@code config} in the reply to {@code replSetGetConfig}. */
     static ReplicaSet ofConfig(Document config) {
         List<Document> voters = config.getList("members", Document.class).stream()
                 .filter(member -> number(member, "votes", 1) > 0)
@@ -41,7 +41,7 @@ record ReplicaSet(
                 false);
     }
 
-    /** From the reply to {@code hello}, which every user gets. It shows neither votes nor hidden members. */
+    /** Parses the reply to {@code hello}, which needs no privileges but shows neither votes nor hidden members. */
     static ReplicaSet ofHello(Document hello) {
         int withData = count(hello, "hosts") + count(hello, "passives");
         return new ReplicaSet(

@@ -1,4 +1,4 @@
-/** Locks in a collection of MongoDB. */
+/** The backend for MongoDB. */
 @NullMarked
 package io.distributedlock.mongodb;
 
