@@ -58,7 +58,7 @@ record ClaimKey(String key, long created, Place place, String holder, String inf
         return ByteSequence.from(String.join(" ", kind, holder, info), UTF_8);
     }
 
-    /** @return Returns how many claims at the head of this queue hold the lock. */
+    /** Returns how many claims at the head of this queue hold the lock. */
     static int holders(Collection<ClaimKey> queue) {
         return Place.holders(queue.stream().map(ClaimKey::place).toList());
     }

@@ -114,7 +114,7 @@ final class ClaimTransactions {
                 last, reply.getHeader().getRevision(), last.getKvs().size() >= WINDOW);
     }
 
-    /** @return Deletes a claim of this instance. Returns whether it existed and held the lock. */
+    /** Deletes a claim of this instance. Returns whether it existed and held the lock. */
     CompletableFuture<Boolean> delete(OwnKey claim) {
         claim.leaving = true;
         CompletableFuture<Boolean> deleted = (claim.held
