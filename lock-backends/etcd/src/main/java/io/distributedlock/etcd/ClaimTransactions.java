@@ -165,14 +165,14 @@ final class ClaimTransactions {
         return connection
                 .send(client -> client.getKVClient()
                         .txn()
-                        .If(isThere(claim))
+                        .If(exists(claim))
                         .Then(Op.get(bytes(claim.lock), deciding(claim.claim)), change)
                         .commit())
                 .thenApply(reply -> reply.isSucceeded() && queueOf(reply).isHeldBy(claim.key));
     }
 
     /** Until a reply has reported the revision, the holder in the value distinguishes claims that use the same key. */
-    private static Cmp isThere(OwnKey claim) {
+    private static Cmp exists(OwnKey claim) {
         return new Cmp(
                 bytes(claim.key),
                 Cmp.Op.EQUAL,

@@ -16,7 +16,7 @@ final class StrayKeys {
     private static final long LATE = Duration.ofMinutes(1).toNanos();
 
     /** The batch size. The next search finds the remaining keys. */
-    private static final int AT_ONCE = 100;
+    private static final int BATCH_SIZE = 100;
 
     private final EtcdConnection connection;
     private final LockKeys locks;
@@ -47,7 +47,7 @@ final class StrayKeys {
                         .filter(key -> key.contains(locks.prefix()))
                         .map(key -> key.substring(key.indexOf(locks.prefix())))
                         .filter(key -> !own.contains(key))
-                        .limit(AT_ONCE)
+                        .limit(BATCH_SIZE)
                         .toList()))
                 .thenAccept(strays -> strays.values().forEach(claims::delete));
     }
@@ -55,8 +55,8 @@ final class StrayKeys {
     /** In batches, and only while they succeed: the client keeps requests in memory while etcd is frozen. */
     private void deleteLeaving() {
         CompletableFuture<?>[] batch =
-                own.leaving().stream().limit(AT_ONCE).map(claims::delete).toArray(CompletableFuture[]::new);
-        if (batch.length == AT_ONCE) {
+                own.leaving().stream().limit(BATCH_SIZE).map(claims::delete).toArray(CompletableFuture[]::new);
+        if (batch.length == BATCH_SIZE) {
             CompletableFuture.allOf(batch).thenRun(this::deleteLeaving);
         }
     }

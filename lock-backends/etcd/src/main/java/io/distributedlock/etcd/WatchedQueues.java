@@ -18,17 +18,17 @@ final class WatchedQueues {
     private record Open(WatchedQueue queue, Watcher watcher) {}
 
     private final EtcdConnection connection;
-    private final Consumer<String> look;
+    private final Consumer<String> wake;
     private final Executor executor;
     private final Map<String, Open> watched = new ConcurrentHashMap<>();
 
     /**
-     * @param look takes a holder, and makes its claim poll
+     * @param wake takes a holder, and makes its claim poll
      * @param executor runs tasks that must not run while the client holds its monitors
      */
-    WatchedQueues(EtcdConnection connection, Consumer<String> look, Executor executor) {
+    WatchedQueues(EtcdConnection connection, Consumer<String> wake, Executor executor) {
         this.connection = connection;
-        this.look = look;
+        this.wake = wake;
         this.executor = executor;
     }
 
@@ -47,7 +47,7 @@ final class WatchedQueues {
     }
 
     private Open open(String lock, QueueSnapshot snapshot) {
-        WatchedQueue queue = new WatchedQueue(look, snapshot.claims());
+        WatchedQueue queue = new WatchedQueue(wake, snapshot.claims());
         WatchOption option = WatchOption.builder()
                 .isPrefix(true)
                 .withRevision(snapshot.revision() + 1)

@@ -110,7 +110,7 @@ class UpkeepTests {
             CompletableFuture<String> heard = new CompletableFuture<>();
             try (PostgresNotifications notifications =
                     new PostgresNotifications(new ConnectionSource(source), "channel", heard::complete)) {
-                await().atMost(Duration.ofMinutes(1)).until(notifications::areHeard);
+                await().atMost(Duration.ofMinutes(1)).until(notifications::isListening);
 
                 database().execute("notify channel, 'holder'");
 

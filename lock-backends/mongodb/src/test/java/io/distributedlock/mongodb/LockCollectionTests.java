@@ -265,15 +265,15 @@ class LockCollectionTests {
     @Test
     void changeStreamEndsWhenTheCollectionIsDropped() {
         insert("a");
-        LockNews news = new LockNews(two.documents(), "instance", queue -> {});
+        LockChangeStream changeStream = new LockChangeStream(two.documents(), "instance", queue -> {});
         try {
-            await().atMost(Duration.ofMinutes(1)).until(news::arrive);
+            await().atMost(Duration.ofMinutes(1)).until(changeStream::ensureOpen);
 
             documents(client).drop();
 
-            await().atMost(Duration.ofMinutes(1)).until(() -> !news.arrive());
+            await().atMost(Duration.ofMinutes(1)).until(() -> !changeStream.ensureOpen());
         } finally {
-            news.close();
+            changeStream.close();
         }
     }
 }

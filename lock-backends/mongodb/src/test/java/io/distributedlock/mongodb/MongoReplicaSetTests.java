@@ -149,16 +149,16 @@ class MongoReplicaSetTests {
         String holding = "3" + (holder + waiter).formatted("mine", "other");
         Queue<String> received = new ConcurrentLinkedQueue<>();
         locks.insertOne(new Document());
-        LockNews news = new LockNews(locks, "mine", received::add);
+        LockChangeStream changeStream = new LockChangeStream(locks, "mine", received::add);
         try {
             await().atMost(LONG).until(() -> {
-                if (news.arrive()) {
+                if (changeStream.ensureOpen()) {
                     Stream.of(farBack, next, holding).forEach(text -> locks.insertOne(new Document("queue", text)));
                 }
                 return received.containsAll(List.of(next, holding));
             });
         } finally {
-            news.close();
+            changeStream.close();
         }
 
         assertThat(received).doesNotContain(farBack);

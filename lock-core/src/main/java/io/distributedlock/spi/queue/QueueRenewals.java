@@ -17,7 +17,7 @@ import java.util.concurrent.TimeoutException;
 /** Renews the leases of a {@link QueueBackend}, in batches for each stripe. */
 final class QueueRenewals {
 
-    private static final int RENEWED_TOGETHER = 200;
+    private static final int BATCH_SIZE = 200;
 
     /** How long successful renewals wait for the rest of their request. The engine soon retries the rest. */
     private static final Duration RENEWED_WITHIN = Duration.ofSeconds(1);
@@ -39,8 +39,8 @@ final class QueueRenewals {
         }
         names.forEach((stripe, sorted) -> {
             List<String> all = List.copyOf(sorted);
-            for (int from = 0; from < all.size(); from += RENEWED_TOGETHER) {
-                stripe.renew(all.subList(from, Math.min(all.size(), from + RENEWED_TOGETHER)));
+            for (int from = 0; from < all.size(); from += BATCH_SIZE) {
+                stripe.renew(all.subList(from, Math.min(all.size(), from + BATCH_SIZE)));
             }
         });
         CompletableFuture<Void> replies = CompletableFuture.allOf(renewals.toArray(CompletableFuture[]::new));
@@ -82,13 +82,13 @@ final class QueueRenewals {
         }
 
         @Override
-        public boolean isRepeatable() {
+        public boolean isIdempotent() {
             return true;
         }
 
         /** The other leases of the batch wait for the reply. */
         @Override
-        public Duration patience() {
+        public Duration lockedTimeout() {
             return Duration.ofMillis(100);
         }
     }

@@ -37,11 +37,11 @@ public final class Bulkhead {
     }
 
     private final Queue<Request<?>> waiting = new ConcurrentLinkedQueue<>();
-    private final Semaphore places;
+    private final Semaphore permits;
 
-    /** @param atOnce the maximum number of requests in flight */
-    public Bulkhead(int atOnce) {
-        places = new Semaphore(atOnce);
+    /** @param maxInFlight the maximum number of requests in flight */
+    public Bulkhead(int maxInFlight) {
+        permits = new Semaphore(maxInFlight);
     }
 
     /**
@@ -60,14 +60,14 @@ public final class Bulkhead {
     }
 
     private void sendWaiting() {
-        while (!waiting.isEmpty() && places.tryAcquire()) {
+        while (!waiting.isEmpty() && permits.tryAcquire()) {
             Request<?> next = waiting.poll();
             CompletableFuture<?> reply = next == null ? CompletableFuture.completedFuture(null) : next.run();
             if (reply.isDone()) {
-                places.release();
+                permits.release();
             } else {
                 reply.whenComplete((value, failure) -> {
-                    places.release();
+                    permits.release();
                     sendWaiting();
                 });
             }

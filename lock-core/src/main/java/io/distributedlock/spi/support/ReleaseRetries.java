@@ -25,7 +25,7 @@ public final class ReleaseRetries {
 
     // guarded by this
     private final List<Release> waiting = new ArrayList<>();
-    private boolean planned;
+    private boolean scheduled;
 
     /** @param alarms schedules the attempts */
     public ReleaseRetries(Alarms alarms) {
@@ -51,10 +51,10 @@ public final class ReleaseRetries {
      * @param pause the delay before the first retry
      */
     public void repeat(Supplier<CompletableFuture<?>> request, BooleanSupplier isWanted, Duration pause) {
-        later(new Release(request, isWanted), pause);
+        retryLater(new Release(request, isWanted), pause);
     }
 
-    private void later(Release release, Duration pause) {
+    private void retryLater(Release release, Duration pause) {
         if (pause.compareTo(LONGEST_PAUSE) < 0) {
             long jittered = (long) (pause.toNanos() * random.get().nextDouble(0.5, 1.5));
             alarms.set(jittered, () -> send(release, pause.multipliedBy(2)));
@@ -62,13 +62,13 @@ public final class ReleaseRetries {
         }
         synchronized (this) {
             waiting.add(release);
-            plan();
+            schedule();
         }
     }
 
-    private synchronized void plan() {
-        if (!planned && !waiting.isEmpty()) {
-            planned = true;
+    private synchronized void schedule() {
+        if (!scheduled && !waiting.isEmpty()) {
+            scheduled = true;
             alarms.set(LONGEST_PAUSE.toNanos(), this::sendAny);
         }
     }
@@ -77,13 +77,13 @@ public final class ReleaseRetries {
     private void sendAny() {
         Release any;
         synchronized (this) {
-            planned = false;
+            scheduled = false;
             waiting.removeIf(release -> !release.isWanted.getAsBoolean());
             if (waiting.isEmpty()) {
                 return;
             }
             any = waiting.remove(random.get().nextInt(waiting.size()));
-            plan();
+            schedule();
         }
         send(any, LONGEST_PAUSE).thenRun(() -> takeAll().forEach(release -> send(release, LONGEST_PAUSE)));
     }
@@ -94,7 +94,7 @@ public final class ReleaseRetries {
         return all;
     }
 
-    private CompletableFuture<?> send(Release release, Duration nextPause) {
+    private CompletableFuture<?> send(Release release, Duration nextBackoff) {
         if (!release.isWanted.getAsBoolean()) {
             return CompletableFuture.completedFuture(null);
         }
@@ -102,7 +102,7 @@ public final class ReleaseRetries {
                 .thenCompose(request -> request.get())
                 .whenComplete((had, failure) -> {
                     if (failure != null) {
-                        later(release, nextPause);
+                        retryLater(release, nextBackoff);
                     }
                 });
     }

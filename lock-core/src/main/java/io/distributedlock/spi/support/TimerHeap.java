@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 public final class TimerHeap<T extends HeapEntry> {
 
     /** As many deadlines as fit into a cache line. */
-    private static final int BRANCHES = 8;
+    private static final int ARITY = 8;
 
-    private static final int LEAST_ROOM = 16;
+    private static final int MIN_CAPACITY = 16;
 
-    private long[] times = new long[LEAST_ROOM];
-    private @Nullable HeapEntry[] entries = new HeapEntry[LEAST_ROOM];
+    private long[] times = new long[MIN_CAPACITY];
+    private @Nullable HeapEntry[] entries = new HeapEntry[MIN_CAPACITY];
     private int size;
 
     /** Whether the heap is empty. */
@@ -35,7 +35,7 @@ public final class TimerHeap<T extends HeapEntry> {
 
     /** Whether the entry is in this heap. */
     public boolean contains(T entry) {
-        return entry.place != HeapEntry.NOWHERE;
+        return entry.index != HeapEntry.NOT_IN_HEAP;
     }
 
     /** Returns the entry with the earliest time. The heap must not be empty. */
@@ -59,23 +59,23 @@ public final class TimerHeap<T extends HeapEntry> {
     public void put(T entry, long time) {
         if (!contains(entry)) {
             resize(size + 1);
-            entry.place = size++;
+            entry.index = size++;
         }
-        settle(entry.place, entry, time);
+        sift(entry.index, entry, time);
     }
 
     /** Like {@link #put}, unless the entry already has an earlier time. */
     public void putEarlier(T entry, long time) {
-        if (!contains(entry) || time - times[entry.place] < 0) {
+        if (!contains(entry) || time - times[entry.index] < 0) {
             put(entry, time);
         }
     }
 
     /** Replaces an entry with a successor that inherits its time. Does nothing if the entry is not in the heap. */
-    public void replace(T entry, T heir) {
+    public void replace(T entry, T successor) {
         if (contains(entry)) {
-            set(entry.place, heir, times[entry.place]);
-            entry.place = HeapEntry.NOWHERE;
+            set(entry.index, successor, times[entry.index]);
+            entry.index = HeapEntry.NOT_IN_HEAP;
         }
     }
 
@@ -84,13 +84,13 @@ public final class TimerHeap<T extends HeapEntry> {
         if (!contains(entry)) {
             return;
         }
-        int gap = entry.place;
-        entry.place = HeapEntry.NOWHERE;
+        int gap = entry.index;
+        entry.index = HeapEntry.NOT_IN_HEAP;
         size--;
         HeapEntry last = entry(size);
         entries[size] = null;
         if (gap < size) {
-            settle(gap, last, times[size]);
+            sift(gap, last, times[size]);
         }
         resize(size);
     }
@@ -105,7 +105,7 @@ public final class TimerHeap<T extends HeapEntry> {
     }
 
     /** Inserts an entry at a vacant index, sifting it up or down to restore the heap order. */
-    private void settle(int start, HeapEntry entry, long time) {
+    private void sift(int start, HeapEntry entry, long time) {
         int gap = start;
         while (gap > 0 && time - times[parent(gap)] < 0) {
             move(parent(gap), gap);
@@ -120,19 +120,19 @@ public final class TimerHeap<T extends HeapEntry> {
         set(gap, entry, time);
     }
 
-    private HeapEntry entry(int place) {
-        return Objects.requireNonNull(entries[place]);
+    private HeapEntry entry(int index) {
+        return Objects.requireNonNull(entries[index]);
     }
 
-    private static int parent(int place) {
-        return (place - 1) / BRANCHES;
+    private static int parent(int index) {
+        return (index - 1) / ARITY;
     }
 
     /** Returns an index past the last entry if the parent has no children. */
     private int earliestChild(int parent) {
-        int first = parent * BRANCHES + 1;
+        int first = parent * ARITY + 1;
         int earliest = first;
-        for (int child = first + 1; child < Math.min(first + BRANCHES, size); child++) {
+        for (int child = first + 1; child < Math.min(first + ARITY, size); child++) {
             if (times[child] - times[earliest] < 0) {
                 earliest = child;
             }
@@ -144,24 +144,24 @@ public final class TimerHeap<T extends HeapEntry> {
         set(to, entry(from), times[from]);
     }
 
-    private void set(int place, HeapEntry entry, long time) {
-        times[place] = time;
-        entries[place] = entry;
-        entry.place = place;
+    private void set(int index, HeapEntry entry, long time) {
+        times[index] = time;
+        entries[index] = entry;
+        entry.index = index;
     }
 
     /** Grows or shrinks the arrays to fit this number of entries. */
     private void resize(int wanted) {
-        int room = times.length;
-        if (wanted > room || (wanted < room / 4 && room > LEAST_ROOM)) {
-            int roomNow = Math.max(LEAST_ROOM, wanted + wanted / 2);
-            times = Arrays.copyOf(times, roomNow);
-            entries = Arrays.copyOf(entries, roomNow);
+        int capacity = times.length;
+        if (wanted > capacity || (wanted < capacity / 4 && capacity > MIN_CAPACITY)) {
+            int newCapacity = Math.max(MIN_CAPACITY, wanted + wanted / 2);
+            times = Arrays.copyOf(times, newCapacity);
+            entries = Arrays.copyOf(entries, newCapacity);
         }
     }
 
     @SuppressWarnings("unchecked") // only instances of T are added
-    private T at(int place) {
-        return (T) entry(place);
+    private T at(int index) {
+        return (T) entry(index);
     }
 }

@@ -89,7 +89,7 @@ class LockQueueTests {
         LockQueue queue = lock.read();
         queue.release(writer, Duration.ZERO, lock.now());
 
-        assertThat(queue.called()).extracting(claim -> claim.holder).containsExactly("reader", "reader2");
+        assertThat(queue.toNotify()).extracting(claim -> claim.holder).containsExactly("reader", "reader2");
     }
 
     @Test
@@ -255,7 +255,7 @@ class LockQueueTests {
 
         for (int poll = 0; poll < 5; poll++) {
             lock.pass(ofSeconds(5));
-            assertThat(lock.read().of(waiter.holder()).isOver(lock.now())).isFalse();
+            assertThat(lock.read().of(waiter.holder()).isExpired(lock.now())).isFalse();
             lock.ask(waiter);
         }
     }
