@@ -1,9 +1,9 @@
 package io.distributedlock.redis;
 
-/** What the acquire script returns. */
+/** The parsed reply of the acquire script. */
 sealed interface AcquireReply {
 
-    /** The claim has the lock, for its whole lease from when the script ran. */
+    /** The claim holds the lock, with a full lease counted from when the script ran. */
     record Granted(long token, int tokens) implements AcquireReply {}
 
     /**
@@ -17,17 +17,17 @@ sealed interface AcquireReply {
     /** Whether a claim that did not get the lock is in the queue now. */
     enum InQueue {
 
-        /** It has no wait time. */
+        /** Not queued, because the claim has no wait time. */
         NO,
 
-        /** It was added. */
+        /** Queued by this request. */
         NEW,
 
-        /** It was there before. */
+        /** Already queued. */
         SAME
     }
 
-    /** The script stopped early, so as not to block the server: ask again at once. */
+    /** The script stopped early to avoid blocking the server: retry immediately. */
     record More() implements AcquireReply {}
 
     /** The claim was released before this request reached the server. */

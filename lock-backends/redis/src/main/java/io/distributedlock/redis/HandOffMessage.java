@@ -3,7 +3,7 @@ package io.distributedlock.redis;
 import io.distributedlock.redis.internal.server.FieldCodec;
 import org.jspecify.annotations.Nullable;
 
-/** What a script publishes to a claim that waits. */
+/** A notification that a script publishes to a waiting claim. */
 sealed interface HandOffMessage {
 
     /** The claim's holder id. */
@@ -13,14 +13,14 @@ sealed interface HandOffMessage {
      * The claim has the lock.
      *
      * @param atMicros the server's time at the grant
-     * @param leaseMillis how long from then: a short time, in which the holder has to renew
+     * @param leaseMillis the provisional lease, counted from the grant: a short time within which the holder must renew
      */
     record Granted(String holder, long token, int tokens, long atMicros, long leaseMillis) implements HandOffMessage {}
 
-    /** The lock may be free after this time: ask again then. */
+    /** The lock may be free after this delay, so the claim should retry then. */
     record AskLater(String holder, long inMillis) implements HandOffMessage {}
 
-    /** Returns {@code null} for any other text: every client may publish to a channel. */
+    /** Returns {@code null} for an unknown message, since any client can publish to the channel. */
     static @Nullable HandOffMessage parse(String text) {
         String[] field = text.split(" ", -1);
         try {

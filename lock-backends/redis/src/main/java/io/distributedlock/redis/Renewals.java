@@ -30,14 +30,14 @@ final class Renewals {
 
     private static final int BATCH = 200;
 
-    /** In a Cluster a script may be for one lock only, also when it is behind the address of a single server. */
+    /** The batch size for a Cluster, even one behind a single address: a script may touch only one lock there. */
     private static final int SINGLE = 1;
 
     private static final Renewal NOT_HELD = new Renewal.NotHeld();
     private static final Renewal SILENT =
             new Renewal.Unknown(new RedisException("The server of this lock did not reply while others did"));
 
-    /** What is the same for all grants that one run of the script renews. */
+    /** The settings shared by all grants in one script call. */
     private record Terms(LockMode mode, Duration leaseTime, Duration lockDelay, Duration minHold) {}
 
     private final LockScripts scripts;
@@ -73,7 +73,7 @@ final class Renewals {
         }
         CompletableFuture<Void> all = CompletableFuture.allOf(sent.toArray(CompletableFuture[]::new));
         if (size == SINGLE && sent.size() > 1) {
-            // A silent server must not delay the results of others until their leases are over.
+            // An unresponsive server must not delay the other servers' results until those leases expire.
             Duration shortest =
                     Collections.min(alike.keySet(), comparing(Terms::leaseTime)).leaseTime();
             all.completeOnTimeout(null, RedisTimeouts.ofRenewals(shortest).toMillis(), TimeUnit.MILLISECONDS);
@@ -86,7 +86,7 @@ final class Renewals {
         return new Terms(claim.mode(), claim.leaseTime(), claim.lockDelay(), claim.minHold());
     }
 
-    /** @param places of grants with the same terms */
+    /** @param places the indexes of grants with the same terms */
     private CompletableFuture<?> send(List<Integer> places) {
         List<LockGrant> batch = places.stream().map(grants::get).toList();
         AtomicLong sentNanos = new AtomicLong();
@@ -100,7 +100,7 @@ final class Renewals {
         });
     }
 
-    /** Fails only if nothing is known of any grant. */
+    /** Fails only if the outcome of every renewal is unknown. */
     private CompletableFuture<List<Renewal>> outcome(@Nullable Throwable failure) {
         List<Renewal> renewals =
                 IntStream.range(0, grants.size()).mapToObj(results::get).toList();

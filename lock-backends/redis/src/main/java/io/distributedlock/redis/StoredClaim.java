@@ -6,17 +6,17 @@ import io.distributedlock.spi.LockClaim;
 import java.time.Duration;
 
 /**
- * A claim as it is stored in a queue. The text identifies it there, so a claim that asks again has to send the same.
+ * A claim as a member of the queue's sorted set. The string is its identity, so a retry must send the same one.
  *
- * @param holder id of the holder
+ * @param holder the encoded holder id
  * @param terms inbox, claim time, lock-delay and wait time
- * @param tokens how many tokens it asks for
- * @param info who that is, after the kind of a shared lock
+ * @param tokens the number of fencing tokens requested
+ * @param info the lock kind and holder info, see {@link StoredLock}
  * @param waits {@code false} for a claim without a wait time, which is never queued
  */
 record StoredClaim(String holder, String terms, int tokens, String info, boolean waits) {
 
-    /** How long a lock is kept for the next holder until that renews it. */
+    /** The provisional lease of a hand-off, within which the new holder must renew. */
     private static final Duration CLAIM_TIME = Duration.ofSeconds(2);
 
     static StoredClaim of(LockClaim claim, String inbox) {

@@ -1,4 +1,4 @@
-/** Locks in Redis: atomic scripts, a queue for those that wait, and one message to pass a lock on. */
+/** The Redis backend: atomic Lua scripts, a FIFO queue of waiters, and hand-off by pub/sub. */
 @NullMarked
 package io.distributedlock.redis;
 

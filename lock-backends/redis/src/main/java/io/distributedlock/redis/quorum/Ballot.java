@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the replies of the nodes to one question, until the outcome is known. */
+/** Counts the nodes' replies to one request until the outcome is known. */
 final class Ballot {
 
     private final int nodes;
@@ -30,10 +30,11 @@ final class Ballot {
     }
 
     /**
-     * Completes when a majority of the nodes has replied the same, or when all have replied. Fails when no majority can reply.
+     * Completes when a majority of the nodes agrees, or when all have replied. Fails once a majority can no longer
+     * reply.
      *
      * @param replies one for each node
-     * @param patience how long the last nodes may take when a majority has replied, but not the same
+     * @param patience how long to wait for the remaining nodes once a majority has replied without agreeing
      */
     static CompletableFuture<Votes> count(List<CompletableFuture<String>> replies, Duration patience, Alarms alarms) {
         Ballot ballot = new Ballot(replies.size(), patience, alarms);

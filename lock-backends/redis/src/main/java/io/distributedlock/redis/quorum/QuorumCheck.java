@@ -15,10 +15,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Takes and releases a lock, then looks at each node: one that does not take part is a finding as long as a majority does. */
+/**
+ * The quorum's health check. Acquires and releases a lock, then checks each node. An unavailable node is only a finding
+ * as long as a majority is available.
+ */
 final class QuorumCheck {
 
-    /** What is known of a node. */
+    /** The check result of one node. */
     private record Report(QuorumNode node, @Nullable BackendStatus status, String problem) {
 
         Duration clockDifference() {
@@ -29,7 +32,7 @@ final class QuorumCheck {
     private final LockBackend backend;
     private final QuorumNodes nodes;
 
-    /** Always the same, so that checks leave a single token key of a hash slot. */
+    /** A fixed lock name, so that checks leave a token key in only one hash slot. */
     private final String name = "health-check-" + UUID.randomUUID();
 
     QuorumCheck(LockBackend backend, QuorumNodes nodes) {

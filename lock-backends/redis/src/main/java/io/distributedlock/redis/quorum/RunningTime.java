@@ -9,14 +9,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Whether a server has been running for long enough to vote. Its own {@code uptime_in_seconds} is no proof: it jumps when the
- * clock of the machine is set, as often happens soon after a boot. There are three proofs, and each holds for one start of the
- * server, which has an id of its own:
+ * Decides whether a server has been up long enough to vote. Its {@code uptime_in_seconds} is unreliable: it jumps when
+ * the machine's clock is set, which often happens soon after a boot. Any of the following proves the uptime of one run
+ * id:
  *
  * <ul>
- *   <li>this instance has known it for so long, by its own monotonic clock
- *   <li>another instance had, and left the id at the server
- *   <li>the server's main thread has worked for so long
+ *   <li>this instance has observed the run id for long enough, by its monotonic clock
+ *   <li>another instance did so, and stored the run id on the server
+ *   <li>the server's main thread has used that much CPU time
  * </ul>
  */
 final class RunningTime {
@@ -28,13 +28,13 @@ final class RunningTime {
     private String runId = "";
     private long seenNanos;
 
-    /** @param key at which the id of a server that may vote is kept */
+    /** @param key the key that stores the run id of a server that may vote */
     RunningTime(Duration needed, String key) {
         this.needed = needed;
         this.key = key;
     }
 
-    /** Returns how long the server has to be watched further: nothing or less if it may vote. */
+    /** Returns how much longer the server must be observed; zero or negative if it may vote. */
     synchronized Duration missing(RedisCommands<String, String> redis, String info) {
         String id = runId(info);
         if (!id.equals(runId)) {
@@ -53,7 +53,10 @@ final class RunningTime {
         return missing;
     }
 
-    /** A server that refuses writes may still renew locks. Without the id, the next instance has to watch it by itself. */
+    /**
+     * Ignores errors: a server that refuses writes may still renew locks. Without the stored id, the next instance must
+     * observe the server itself.
+     */
     private void leaveId(RedisCommands<String, String> redis, String id) {
         try {
             redis.set(key, id);
@@ -62,13 +65,13 @@ final class RunningTime {
         }
     }
 
-    /** Returns the id that the server made when it started. */
+    /** Returns the run id that the server generated at startup. */
     static String runId(String info) {
         return field(info, "run_id")
                 .orElseThrow(() -> new RedisException("INFO has no run_id: locks need it to notice a restart"));
     }
 
-    /** Returns nothing for a server that does not say it. */
+    /** Returns the CPU time of the server's main thread, or zero if the server does not report it. */
     static Duration worked(String info) {
         return seconds(info, "used_cpu_user_main_thread").plus(seconds(info, "used_cpu_sys_main_thread"));
     }

@@ -5,15 +5,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * Proposes fencing tokens: this machine's time in microseconds, corrected by what the nodes replied. So an instance whose
- * clock is behind the others' is refused once, and not at each lock.
+ * Proposes fencing tokens: the local time in microseconds, corrected by the nodes' replies. An instance whose clock
+ * lags is therefore rejected only once, not for every lock.
  */
 final class TokenClock {
 
     private final LongSupplier micros;
     private final AtomicLong correction = new AtomicLong();
 
-    /** @param micros the time since 1970 */
+    /** @param micros microseconds since the Unix epoch */
     TokenClock(LongSupplier micros) {
         this.micros = micros;
     }
@@ -23,9 +23,9 @@ final class TokenClock {
     }
 
     /**
-     * Learns why nodes did not take a token.
+     * Adjusts the clock offset after nodes have rejected a token.
      *
-     * @param sentNanos when they were asked
+     * @param sentNanos when the request was sent
      */
     void correct(Votes votes, long sentNanos) {
         // They replied during the round trip: half of it is the best guess.

@@ -19,14 +19,14 @@ import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 
 /**
- * What the nodes replied to one question. A majority has replied, but not all of them need to.
+ * The nodes' replies to one request. At least a majority has replied.
  *
- * @param majority how many nodes decide
+ * @param majority the number of nodes that form a majority
  * @param replies see {@code vote.lua}
  */
 record Votes(int majority, List<String> replies) {
 
-    /** Slot, holder, token, and who that is. The last is missing if the place is kept without a holder. */
+    /** Slot, holder, token and holder info. The info is missing if the slot is kept after its release. */
     private static final Pattern PLACE = Pattern.compile("(\\S+) (\\S+) (\\d{1,16}) ?(.*)");
 
     /** Returns what a majority replied. */
@@ -36,7 +36,7 @@ record Votes(int majority, List<String> replies) {
                 .findFirst();
     }
 
-    /** Returns what a majority replied behind the word, if a majority replied the same and it begins with the word. */
+    /** Returns the rest of the majority's reply, if a majority agrees on a reply that begins with the word. */
     Optional<String> agreedAfter(String word) {
         return agreed().filter(beginsWith(word))
                 .map(reply -> reply.substring(Math.min(reply.length(), word.length() + 1)));
@@ -51,7 +51,7 @@ record Votes(int majority, List<String> replies) {
         return replies.stream().filter(beginsWith(word)).count();
     }
 
-    /** Returns the numbers behind the word. */
+    /** Returns the numbers that follow the word. */
     LongStream numbers(String word) {
         return replies.stream()
                 .filter(beginsWith(word))
@@ -65,7 +65,7 @@ record Votes(int majority, List<String> replies) {
         return taken;
     }
 
-    /** Reads replies to {@code inspect}: who has a place at a majority of the nodes. */
+    /** Parses replies to {@code inspect}, and returns the holders that a majority of the nodes lists. */
     List<LockInfo.Holder> holders() {
         Map<String, Integer> places = new LinkedHashMap<>();
         replies.stream().flatMap(String::lines).forEach(place -> places.merge(place, 1, Integer::sum));

@@ -1,4 +1,4 @@
-/** Locks in several independent Redis servers, of which a majority decides. */
+/** The Redis quorum backend (Redlock): locks in several independent servers, a majority of which must agree. */
 @NullMarked
 package io.distributedlock.redis.quorum;
 

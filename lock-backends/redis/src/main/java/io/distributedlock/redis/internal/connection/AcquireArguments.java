@@ -4,11 +4,11 @@ package io.distributedlock.redis.internal.connection;
  * The arguments of {@link Script#ACQUIRE}, in the order in which it reads them. Times are in milliseconds.
  *
  * @param tokenRetention how long the last token of the hash slot is kept
- * @param holder as it is stored
- * @param lease how long a grant lasts, with lock-delay
- * @param waitTime what is left of it
- * @param tokens how many the claim asks for
- * @param info who that is
+ * @param holder the encoded holder id
+ * @param lease the TTL of a grant, including the lock-delay
+ * @param waitTime the remaining wait time
+ * @param tokens the number of fencing tokens requested
+ * @param info the lock kind and holder info
  * @param terms inbox, claim time, lock-delay and wait time of the claim as it is queued
  */
 public record AcquireArguments(
@@ -23,7 +23,7 @@ public record AcquireArguments(
         return new String[] {tokenRetention, holder, lease, waitTime, tokens, info, terms};
     }
 
-    /** Whether both agree in what a batch sends only once. */
+    /** Whether both requests have the same values for the arguments that a batch sends only once. */
     boolean canShareBatchWith(AcquireArguments other) {
         return lease.equals(other.lease) && tokens.equals(other.tokens) && terms.equals(other.terms);
     }

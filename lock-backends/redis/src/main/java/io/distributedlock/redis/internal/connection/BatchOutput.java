@@ -7,7 +7,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The results of a {@link ScriptBatch}: texts, numbers and exceptions. One request has one result, without a list around it. */
+/**
+ * The results of a {@link ScriptBatch}: strings, numbers and exceptions. A batch of one request returns a bare result
+ * instead of a list.
+ */
 final class BatchOutput extends CommandOutput<String, String, List<Object>> {
 
     private boolean list;
@@ -31,7 +34,7 @@ final class BatchOutput extends CommandOutput<String, String, List<Object>> {
         output.add(number);
     }
 
-    /** Within a list, one request failed; without, the whole command did. */
+    /** An error inside the list fails one request; an error outside it fails the whole command. */
     @Override
     public void setError(ByteBuffer message) {
         if (list) {

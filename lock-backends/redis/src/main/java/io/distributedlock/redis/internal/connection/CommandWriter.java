@@ -7,20 +7,17 @@ import io.lettuce.core.api.async.RedisAsyncCommands;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One connection for commands. They leave in the order in which they come, each by itself or several requests together.
- * Only one thread at a time may send.
- */
+/** Writes commands to one connection in submission order, singly or in batches. Only one thread may send at a time. */
 final class CommandWriter {
 
     private final StatefulRedisConnection<String, String> connection;
     private final AtomicBoolean crossSlot;
     private volatile long lastReplyNanos = System.nanoTime();
 
-    /** Nothing was sent behind it: it may accept more, if the client has not encoded it yet. */
+    /** The last command sent, if it is a batch. It accepts more requests until the client encodes it. */
     private @Nullable ScriptBatch last;
 
-    /** @param crossSlot whether one command may be for several hash slots; set to {@code false} when the server refuses one */
+    /** @param crossSlot whether a command may span hash slots; cleared when the server rejects such a command */
     CommandWriter(StatefulRedisConnection<String, String> connection, AtomicBoolean crossSlot) {
         this.connection = connection;
         this.crossSlot = crossSlot;
@@ -48,7 +45,7 @@ final class CommandWriter {
         return nanos - lastReplyNanos > 0;
     }
 
-    /** For a command of its own. Requests that come later are sent after it. */
+    /** Returns the API for an unbatched command. Later requests are sent after that command. */
     RedisAsyncCommands<String, String> commands() {
         last = null;
         return connection.async();
@@ -65,7 +62,7 @@ final class CommandWriter {
         }
     }
 
-    /** Fails the commands without a reply. Harmless when repeated. */
+    /** Closes the connection and fails its pending commands. Idempotent. */
     void abandon() {
         ConnectionProvider.abandon(connection);
     }

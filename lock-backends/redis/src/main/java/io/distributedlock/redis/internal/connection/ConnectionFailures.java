@@ -5,7 +5,7 @@ import io.lettuce.core.RedisCommandTimeoutException;
 import io.lettuce.core.RedisConnectionException;
 import io.netty.channel.ConnectTimeoutException;
 
-/** Says why a connection could not be opened. */
+/** Adds the reason to connection failures. */
 public final class ConnectionFailures {
 
     private ConnectionFailures() {}
@@ -15,7 +15,10 @@ public final class ConnectionFailures {
         return root instanceof RedisCommandTimeoutException || root instanceof ConnectTimeoutException;
     }
 
-    /** Lettuce's message says where it could not connect, and only the cause says why: returns an exception that says both. */
+    /**
+     * Returns an exception with both address and reason. Lettuce's message has only the address, and its cause only the
+     * reason.
+     */
     public static Throwable explain(Throwable error, String server) {
         ErrorReply reply = ErrorReply.of(Causes.root(error));
         if (reply != null) {

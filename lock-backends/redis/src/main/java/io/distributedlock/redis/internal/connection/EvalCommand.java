@@ -10,13 +10,13 @@ import io.lettuce.core.protocol.CommandType;
 import java.util.function.BiConsumer;
 
 /**
- * Runs a script by its digest, and by its text when the server does not know the digest.
+ * Runs a script with EVALSHA, and falls back to EVAL if the server does not know the digest.
  *
  * @param <T> what the script returns
  */
 interface EvalCommand<T> {
 
-    /** @param withText whether with the script's text in place of its digest */
+    /** @param withText whether to send the script's source instead of its digest */
     CommandArgs<String, String> encoded(boolean withText);
 
     CommandOutput<String, String, T> newOutput();
@@ -32,7 +32,7 @@ interface EvalCommand<T> {
         });
     }
 
-    /** As {@link #sendOn}, in one attempt. */
+    /** Like {@link #sendOn}, but uses EVAL straight away. */
     default void sendWithTextOn(
             RedisAsyncCommands<String, String> redis, BiConsumer<? super T, ? super Throwable> callback) {
         redis.dispatch(CommandType.EVAL, newOutput(), encoded(true)).whenComplete(callback);

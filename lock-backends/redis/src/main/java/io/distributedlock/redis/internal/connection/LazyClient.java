@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A client of our own: made when first needed, and shut down with {@link #close}. */
+/** A dedicated client that is created on first use and shut down by {@link #close}. */
 public final class LazyClient<C extends AbstractRedisClient> implements Supplier<C>, AutoCloseable {
 
     private final Supplier<C> factory;

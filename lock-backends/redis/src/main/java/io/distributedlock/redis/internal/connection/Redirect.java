@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * A MOVED or ASK reply: a server of a Cluster did not run the command, because another one has its hash slot.
  *
- * @param isAsk whether the slot is still moving there: the other server runs this one command, after ASKING
- * @param host as the servers know it; empty for the host of the server that replied
+ * @param isAsk whether the slot is still migrating: the target runs only this command, after ASKING
+ * @param host the target host as the Cluster knows it; empty for the host of the server that replied
  */
 public record Redirect(boolean isAsk, String host, int port) {
 
     private static final Pattern REPLY = Pattern.compile("(MOVED|ASK) \\d+ (\\S*):(\\d+)");
 
-    /** Returns {@code null} for any other failure, and where the server does not know the other one's name for clients. */
+    /** Returns {@code null} for any other failure, or if the server does not know the target's endpoint. */
     public static @Nullable Redirect of(Throwable error) {
         if (!(error instanceof RedisCommandExecutionException)) {
             return null;

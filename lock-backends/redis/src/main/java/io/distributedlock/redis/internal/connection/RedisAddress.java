@@ -3,7 +3,7 @@ package io.distributedlock.redis.internal.connection;
 import io.lettuce.core.RedisURI;
 import java.util.stream.Collectors;
 
-/** The address of a server for messages: without user and password. */
+/** Formats a server address for messages, without credentials. */
 public final class RedisAddress {
 
     private RedisAddress() {}

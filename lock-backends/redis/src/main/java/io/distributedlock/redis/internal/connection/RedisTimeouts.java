@@ -3,54 +3,56 @@ package io.distributedlock.redis.internal.connection;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** How long this backend waits for Redis: every limit is here. */
+/** All timeouts of the Redis backend. */
 public final class RedisTimeouts {
 
-    /** For the reply to a command. */
+    /** The timeout for a command's reply. */
     public static final Duration REPLY = Duration.ofSeconds(5);
 
-    /** For one server's reply where others can give it too, and for replicas to confirm a grant. */
+    /** The timeout for a reply that other servers can also give, and for replicas to acknowledge a grant. */
     public static final Duration ONE_OF_SEVERAL = Duration.ofSeconds(1);
 
-    /** Between a failure and the next attempt at the same. */
+    /** The backoff between a failure and its retry. */
     public static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
-    /** Between two pings on the connection for messages, while claims wait. */
+    /** The interval between pings on the pub/sub connection while claims wait. */
     public static final Duration PING_PAUSE = Duration.ofSeconds(1);
 
-    /** For a client to shut down. */
+    /** The timeout for shutting down a client. */
     public static final Duration SHUTDOWN = Duration.ofSeconds(2);
 
-    /** For one attempt to connect. */
+    /** The timeout for one connection attempt. */
     static final Duration CONNECT = Duration.ofSeconds(5);
 
-    /** For a command to get a connection. The first one of an application that has just started can take seconds. */
+    /** How long a command waits for a connection. An application's first connection can take seconds. */
     public static final Duration CONNECTION = Duration.ofSeconds(10);
 
-    /** A connection that has owed a reply for this long gets no renewals, and is closed when the next one is open. */
+    /** A connection with a reply pending for this long gets no renewals, and is closed once its replacement is open. */
     static final Duration SILENCE = Duration.ofMillis(500);
 
-    /** For a connection to close. */
+    /** The timeout for closing a connection. */
     static final Duration CLOSE = Duration.ofMillis(500);
 
     private static final Duration LEAST_FOR_ACQUIRE = Duration.ofSeconds(1);
 
-    /** On a busy machine a reply may take that long. */
+    /** The minimum silence timeout of a renewal: a reply can take this long on a busy machine. */
     private static final Duration LEAST_FOR_RENEWAL = Duration.ofMillis(300);
 
     private RedisTimeouts() {}
 
-    /** How long an acquire trusts a silent connection: there must be time left to ask again on another one. */
+    /** Returns the silence timeout of an acquire, which leaves time to retry on another connection. */
     public static Duration ofAcquire(Duration waitTime) {
         return part(waitTime, 2, LEAST_FOR_ACQUIRE);
     }
 
-    /** How long a renewal trusts a silent connection. */
+    /** Returns the silence timeout of a renewal. */
     public static Duration ofRenewal(Duration leaseTime) {
         return part(leaseTime, 3, LEAST_FOR_RENEWAL);
     }
 
-    /** How long renewals at several servers wait for the slowest: two thirds of the lease were left at their start. */
+    /**
+     * Returns how long renewals on several servers wait for the slowest. They start with two thirds of the lease left.
+     */
     public static Duration ofRenewals(Duration leaseTime) {
         return part(leaseTime, 6, LEAST_FOR_RENEWAL);
     }

@@ -4,9 +4,9 @@ package io.distributedlock.redis.internal.connection;
  * The arguments of {@link Script#RELEASE}, in the order in which it reads them. Times are in milliseconds.
  *
  * @param tokenRetention how long the last token of the hash slot is kept
- * @param holder as it is stored
+ * @param holder the encoded holder id
  * @param queuedClaim the holder's claim as it is queued; empty if unknown
- * @param keep how long the name stays taken; 0 = not at all
+ * @param keep how long the lock stays blocked after the release; 0 = not at all
  * @param tombstoneTime how long the holder's tombstone lasts; 0 = none is written
  */
 public record ReleaseArguments(
@@ -14,7 +14,7 @@ public record ReleaseArguments(
 
     private static final int PLAIN_LENGTH = 2;
 
-    /** Frees a lock and does nothing else: keeps no name, leaves no tombstone, names no queued claim. */
+    /** Returns a release that only frees the lock: no keep time, no tombstone and no queued claim. */
     public static ReleaseArguments plain(String tokenRetention, String holder) {
         return new ReleaseArguments(tokenRetention, holder, "", "0", "0");
     }

@@ -12,16 +12,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Acquires and releases that go to the server as one command. No request waits for others: the client gets the command
- * at once, and the batch accepts more until the client encodes it. So it has one request on an idle connection, and many
- * on a busy one.
+ * Several acquires and releases sent as one command. Batching adds no delay: the command goes to the client
+ * immediately, and accepts more requests until the client encodes it. A batch therefore has one request on an idle
+ * connection, and many on a busy one.
  *
  * <p>Releases run first: an acquire that follows the release of its lock finds it free. The release of an acquire that has
  * no reply yet leaves a tombstone, and such a release is never part of a batch.
  */
 final class ScriptBatch extends CommandArgs<String, String> implements EvalCommand<List<Object>> {
 
-    /** So many keep the server busy for well below a millisecond, or for two if all locks are contended. */
+    /** A full batch blocks the server for well under a millisecond, or for two if all locks are contended. */
     static final int LIMIT = 64;
 
     private final AtomicBoolean crossSlot;
@@ -33,7 +33,7 @@ final class ScriptBatch extends CommandArgs<String, String> implements EvalComma
     private @Nullable CommandArgs<String, String> encoded;
     private boolean full;
 
-    /** @param crossSlot set to {@code false} when the server refuses a command for several hash slots */
+    /** @param crossSlot cleared when the server rejects a command that spans hash slots */
     ScriptBatch(AtomicBoolean crossSlot) {
         super(StringCodec.UTF8);
         this.crossSlot = crossSlot;
@@ -98,7 +98,7 @@ final class ScriptBatch extends CommandArgs<String, String> implements EvalComma
         }
     }
 
-    /** After this the batch accepts no more, also when it failed before it was encoded. */
+    /** Seals the batch, even if it failed before it was encoded, and returns its requests. */
     private synchronized List<ScriptRequest<?>> all() {
         full = true;
         List<ScriptRequest<?>> all = new ArrayList<>(releases);
@@ -133,7 +133,7 @@ final class ScriptBatch extends CommandArgs<String, String> implements EvalComma
         return Script.BATCH.encoded(withText, keys(), arguments());
     }
 
-    /** In the sections that {@code batch.lua} names. */
+    /** Returns the keys, grouped in the sections that {@code batch.lua} names. */
     private String[] keys() {
         List<ScriptKeys> ofAll = all().stream().map(ScriptRequest::keys).toList();
         List<ScriptKeys> ofReleases = ofAll.subList(0, releases.size());
@@ -151,7 +151,7 @@ final class ScriptBatch extends CommandArgs<String, String> implements EvalComma
         return keys.toArray(String[]::new);
     }
 
-    /** In the order in which {@code batch.lua} reads them. */
+    /** Returns the arguments in the order in which {@code batch.lua} reads them. */
     private String[] arguments() {
         List<String> all = new ArrayList<>();
         String releaseCount = Integer.toString(releases.size());

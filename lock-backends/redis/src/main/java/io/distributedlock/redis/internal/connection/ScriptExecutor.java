@@ -10,7 +10,7 @@ public interface ScriptExecutor {
     /**
      * Runs a script once. The future fails when its reply is lost, though Redis may have run it.
      *
-     * @param trust how long a connection may be silent before the next commands get another one
+     * @param trust how long a connection may be unresponsive before later commands use a new one
      * @param arguments called right before the script is sent
      */
     <T> CompletableFuture<T> eval(Duration trust, Script script, String[] keys, Supplier<String[]> arguments);

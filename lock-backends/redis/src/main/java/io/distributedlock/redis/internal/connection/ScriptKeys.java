@@ -13,13 +13,13 @@ public record ScriptKeys(String lock, String queue, String slotToken, String nam
         return all[6];
     }
 
-    /** Returns them for a script that needs no tombstone. */
+    /** Returns the keys for a script that needs no tombstone. */
     public String[] toArray() {
         return new String[] {lock, queue, slotToken, nameToken, holders, leases};
     }
 
     /**
-     * Returns them with the tombstone of a holder.
+     * Returns the keys followed by a holder's tombstone.
      *
      * @param holder as it is stored
      */

@@ -46,7 +46,7 @@ final class ScriptRequest<T> implements EvalCommand<T> {
         return ScriptKeys.of(keys);
     }
 
-    /** Only of an acquire. */
+    /** Returns the tombstone key. Valid only for an acquire. */
     String tombstone() {
         return ScriptKeys.tombstoneOf(keys);
     }

@@ -12,18 +12,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One Sentinel. Used by one thread at a time. */
+/** A connection to one Sentinel. Used by one thread at a time. */
 final class Sentinel {
 
     /**
-     * What it knows.
+     * A Sentinel's view of the primary.
      *
-     * @param epoch the number of the last failover: the greater, the later
-     * @param primaries their addresses; one only, unless it was not said which is meant
+     * @param epoch the configuration epoch, which increases with each failover
+     * @param primaries the primary's address; several only if no primary name was given
      */
     record View(long epoch, List<InetSocketAddress> primaries) {}
 
-    /** Lettuce logs each attempt that fails. */
+    /** The backoff after a failure, because Lettuce logs every failed attempt. */
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
 
     private final Supplier<CompletableFuture<StatefulRedisSentinelConnection<String, String>>> connector;
@@ -33,7 +33,7 @@ final class Sentinel {
     private long failedNanos = System.nanoTime() - AFTER_FAILURE.toNanos();
 
     /**
-     * Connects nothing yet.
+     * Does not connect yet.
      *
      * @param connector opens a connection without blocking
      * @param primary the name of the primary; {@code null} = all that the Sentinel knows
@@ -48,7 +48,7 @@ final class Sentinel {
     /**
      * Completes with {@code null} if there is no reply within a second, and never fails.
      *
-     * @param isLast whether no other Sentinel replies: then it is asked even if it has just failed
+     * @param isLast whether no other Sentinel replies, in which case the backoff is ignored
      */
     CompletableFuture<@Nullable View> ask(boolean isLast) {
         CompletableFuture<StatefulRedisSentinelConnection<String, String>> open = connection;
@@ -71,7 +71,10 @@ final class Sentinel {
                 .completeOnTimeout(null, RedisTimeouts.ONE_OF_SEVERAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** The list has the epoch. Its addresses are the old ones until the failover has ended, which can take minutes. */
+    /**
+     * Reads the epoch from SENTINEL MASTERS, but not the address: that list shows the old one until the failover has
+     * ended, which can take minutes.
+     */
     private CompletableFuture<View> view(RedisSentinelAsyncCommands<String, String> sentinel) {
         return sentinel.masters().toCompletableFuture().thenCompose(known -> {
             CompletableFuture<View> view = CompletableFuture.completedFuture(new View(0, List.of()));

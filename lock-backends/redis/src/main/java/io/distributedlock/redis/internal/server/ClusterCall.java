@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 /** One run of a script in a Cluster: goes to the server that has the hash slot of its first key, and follows redirects. */
 final class ClusterCall<T> {
 
-    /** A slot moves to one server; more redirects than this lead in a circle. */
+    /** A slot migrates to a single server, so more redirects than this indicate a loop. */
     private static final int MOST_REDIRECTS = 5;
 
     private final ClusterTopology topology;

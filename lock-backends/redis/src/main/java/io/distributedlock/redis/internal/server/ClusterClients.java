@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two clients: the Cluster's, which knows its servers, and one that connects to each of them, with the options and threads
- * of the first. So commands go to a server of a Cluster as to any other, and no client sends them a second time.
+ * The two clients for a Cluster: a cluster client that discovers the nodes, and a plain client with the same options
+ * and threads that connects to each node. Nodes are thus treated like single servers, and no client resends a command.
  */
 public final class ClusterClients implements AutoCloseable {
 
@@ -33,7 +33,7 @@ public final class ClusterClients implements AutoCloseable {
         this.own = own;
     }
 
-    /** @param servers some of the Cluster: they know the others */
+    /** @param servers the seed nodes, from which the others are discovered */
     public static ClusterClients own(List<RedisURI> servers) {
         servers.forEach(ConnectionProvider::limitTimeout);
         LazyClient<RedisClusterClient> own = new LazyClient<>(() -> {
@@ -45,7 +45,7 @@ public final class ClusterClients implements AutoCloseable {
         return new ClusterClients(own, own);
     }
 
-    /** @param client called when something is to be connected, and not before */
+    /** @param client called when a connection is needed, and not before */
     public static ClusterClients given(Supplier<? extends AbstractRedisClient> client) {
         return new ClusterClients(client, null);
     }

@@ -8,12 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The state of a Cluster: that of its worst server. */
+/** The health of a Cluster, which is that of its worst node. */
 final class ClusterStatus {
 
     private ClusterStatus() {}
 
-    /** What the topology alone shows. */
+    /** Reports hash slots that have no server. */
     static BackendStatus ofSlots(Partitions known) {
         int without = 0;
         for (int slot = 0; slot < SlotHash.SLOT_COUNT; slot++) {

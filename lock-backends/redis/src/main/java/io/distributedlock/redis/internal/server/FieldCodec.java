@@ -9,7 +9,7 @@ import java.time.Duration;
 /** Encodes the fields of stored values, which are separated by spaces. */
 public final class FieldCodec {
 
-    /** Longer times are cut, so that no sum of times overflows. */
+    /** Longer durations are capped, so that their sums cannot overflow. */
     private static final Duration LONGEST = Duration.ofDays(365);
 
     private FieldCodec() {}

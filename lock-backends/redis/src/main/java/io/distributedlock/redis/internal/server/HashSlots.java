@@ -15,7 +15,7 @@ final class HashSlots {
 
     private static final int DIGITS = 6;
 
-    /** For each slot, the least number of six digits that hashes to it. */
+    /** For each slot, the smallest six-digit number that hashes to it. */
     private static final int[] NUMBERS = numbers();
 
     private final String prefix;

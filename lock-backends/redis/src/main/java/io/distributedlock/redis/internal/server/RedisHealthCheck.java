@@ -21,7 +21,7 @@ public final class RedisHealthCheck {
     private final boolean inCluster;
     private final boolean needsData;
 
-    /** @param inCluster whether other servers have other locks */
+    /** @param inCluster whether the server is a Cluster node */
     RedisHealthCheck(SharedConnection connection, boolean inCluster) {
         this(connection, inCluster, true);
     }
@@ -32,7 +32,7 @@ public final class RedisHealthCheck {
         this.needsData = needsData;
     }
 
-    /** For a server that may lose its data, because others have the same locks. */
+    /** Creates a check that ignores persistence settings, for a server whose locks are also on other servers. */
     public static RedisHealthCheck withoutData(SharedConnection connection) {
         return new RedisHealthCheck(connection, false, false);
     }
@@ -65,7 +65,7 @@ public final class RedisHealthCheck {
                 .toCompletableFuture();
     }
 
-    /** Finds nothing when the user may not read the configuration. */
+    /** Returns an empty map if the user may not read the configuration. */
     private static CompletableFuture<Map<String, String>> config(
             RedisAsyncCommands<String, String> redis, String parameter) {
         return redis.configGet(parameter).exceptionally(refused -> Map.of()).toCompletableFuture();

@@ -16,12 +16,12 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Confirms that replicas have a grant, which then survives the loss of its server.
+ * Waits for replicas to acknowledge a grant, so that it survives a failover.
  *
- * <p>{@code WAIT} blocks its connection until enough replicas have replied, so it gets one of its own, and grants that come
- * meanwhile share the next {@code WAIT}. It counts replicas that have what was written on this connection: a marker is
- * written for it. Right before, the server is asked whether it has the grant at all. After a failover it may not: the two
- * connections may lead to different servers, and the replicas of one say nothing about the writes of the other.
+ * <p>{@code WAIT} blocks its connection, so it runs on a dedicated one, and grants that arrive meanwhile share the next
+ * {@code WAIT}. It only covers writes made on that connection, so a marker is written first. Before that, the grant is
+ * read back on the same connection. After a failover the two connections may lead to different servers, and the
+ * replicas of one say nothing about the writes of the other.
  */
 final class ReplicaAcks implements AutoCloseable {
 
@@ -41,11 +41,11 @@ final class ReplicaAcks implements AutoCloseable {
     private boolean asking;
 
     /**
-     * Asks nothing yet.
+     * Sends nothing yet.
      *
-     * @param connection used for nothing else
+     * @param connection a dedicated connection
      * @param required how many replicas must have a grant
-     * @param description of the server, for messages
+     * @param description the server's name in messages
      */
     ReplicaAcks(SharedConnection connection, LockKeys keys, int required, String description) {
         this.connection = connection;
@@ -96,7 +96,7 @@ final class ReplicaAcks implements AutoCloseable {
     }
 
     private CompletionStage<Findings> ask(RedisAsyncCommands<String, String> redis, List<Unconfirmed> grants) {
-        // One command for each: in a Cluster none may be for several locks.
+        // One command per grant: in a Cluster, a command must not span several locks.
         List<CompletableFuture<Boolean>> held =
                 grants.stream().map(grant -> isHeld(redis, grant.grant)).toList();
         String marker = keys.marker(grants.get(0).name());
@@ -138,7 +138,7 @@ final class ReplicaAcks implements AutoCloseable {
         }
     }
 
-    /** The server was asked for it before the replicas were, so its reply is there. */
+    /** The read was sent before WAIT on the same connection, so its reply has already arrived. */
     private static boolean isTrue(CompletableFuture<Boolean> held) {
         return !held.isCompletedExceptionally() && held.getNow(false);
     }

@@ -3,7 +3,7 @@ package io.distributedlock.redis.internal.server;
 import io.distributedlock.spi.support.Alarms;
 
 /**
- * What is the same for all servers of a backend.
+ * The settings shared by all servers of a backend.
  *
  * @param minReplicaAcks how many replicas must have a grant
  */

@@ -15,31 +15,33 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What Redis has of a lock: fields separated by spaces. The last one is who claims it:
+ * Reads and writes the value of a lock in Redis: fields separated by spaces. In format 1 (ADR 0025), the last field
+ * describes the holder:
  *
  * <pre>{@code
  * kind app& instance& thread&more
  * }</pre>
  *
- * <p>That is the kind of the {@link Place}, then {@link HolderInfo#encoded()} in three words, then what later versions may add.
- * The spaces let instances of earlier versions read it, which stored who claims a lock in other numbers of words:
+ * <p>The field has the kind of the {@link Place}, then {@link HolderInfo#encoded()} in three words, then anything that
+ * later versions add. The spaces keep it readable for earlier versions. Their formats are still read, and are
+ * recognized by the number of words:
  *
  * <ul>
- *   <li>d13e7c4: {@code app&instance&thread&more}, with a kind in front if it is shared
- *   <li>e950e16: {@code app instance thread}, always exclusive
+ *   <li>the one-word format: {@code app&instance&thread&more}, preceded by a kind if the lock is shared
+ *   <li>the three-word format: {@code app instance thread}, always exclusive
  * </ul>
  */
 public final class StoredLock {
 
     private StoredLock() {}
 
-    /** Returns who claims a lock. */
+    /** Returns the kind and holder info of a claim in format 1. */
     public static String info(LockClaim claim) {
         String[] who = claim.info().encoded().split("&", 3);
         return new Place(claim.mode(), claim.permits()).kind() + ' ' + String.join("& ", who);
     }
 
-    /** @param reply of the inspect script: the holders, then each waiting claim and its arrival */
+    /** @param reply the reply of the inspect script: the holders, then each waiter and its arrival time */
     public static LockInfo info(String name, List<Object> reply) {
         try {
             return read(name, reply);
@@ -60,16 +62,16 @@ public final class StoredLock {
         return new LockInfo(name, holders, waiters);
     }
 
-    /** Returns how the value begins while this grant has the lock. */
+    /** Returns the prefix of the lock's value while this grant holds it. */
     public static String beginning(LockGrant grant) {
         return FieldCodec.encode(grant.claim().holder()) + ' ' + grant.token() + ' ';
     }
 
     /**
-     * Returns whether a grant has the lock, alone or beside others.
+     * Returns whether a grant holds the lock, alone or with other shared holders.
      *
-     * @param lock {@code null} if it is free
-     * @param entry of the holder among several; {@code null} if there is none
+     * @param lock the lock's value, or {@code null} if it is free
+     * @param entry the holder's entry in the hash of shared holders, or {@code null}
      */
     static boolean isHeldBy(LockGrant grant, @Nullable String lock, @Nullable String entry) {
         return lock != null
@@ -77,7 +79,10 @@ public final class StoredLock {
                         || (lock.startsWith("* ") && entry != null && entry.startsWith(grant.token() + " ")));
     }
 
-    /** @param text holder, token, number of tokens, since, end, who that is; without a holder if the lock is only kept */
+    /**
+     * @param text holder, token, number of tokens, since, end, holder info; no holder if the lock is kept after its
+     *     release
+     */
     private static void addHolder(String text, List<LockInfo.Holder> holders) {
         String[] field = text.split(" ", 6);
         if (!field[0].isEmpty()) {
@@ -90,7 +95,7 @@ public final class StoredLock {
         }
     }
 
-    /** @param claim holder, inbox, claim time, lock-delay, wait time, number of tokens, who that is */
+    /** @param claim holder, inbox, claim time, lock-delay, wait time, number of tokens, holder info */
     private static LockInfo.Waiter waiter(String claim, String arrival) {
         String[] field = claim.split(" ", 7);
         return new LockInfo.Waiter(FieldCodec.decode(field[0]), mode(field[6]), time(arrival), who(field[6]));
@@ -114,7 +119,7 @@ public final class StoredLock {
         };
     }
 
-    /** Redis writes great scores with an exponent. */
+    /** Redis writes large scores in scientific notation. */
     private static Instant time(String micros) {
         return Instant.EPOCH.plus(new BigDecimal(micros).longValue(), ChronoUnit.MICROS);
     }

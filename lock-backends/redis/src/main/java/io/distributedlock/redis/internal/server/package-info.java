@@ -1,4 +1,4 @@
-/** Where the locks are: one Redis server, or the servers of a Redis Cluster; and how a lock is stored. */
+/** Redis deployments (a single server or a Cluster), key names and the stored format of a lock. */
 @NullMarked
 package io.distributedlock.redis.internal.server;
 
