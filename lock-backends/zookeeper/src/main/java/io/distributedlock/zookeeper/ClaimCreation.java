@@ -11,17 +11,17 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the node of a claim, and the nodes above it that are missing. */
+/** Creates a claim's node, and any missing parent nodes. */
 final class ClaimCreation {
 
-    /** Another instance may delete the lock's empty node at the same moment, but hardly again and again. */
+    /** Another instance may delete the lock's empty node concurrently, but is unlikely to do so repeatedly. */
     private static final int MAX_ATTEMPTS = 5;
 
     /**
-     * What was created.
+     * The result of a creation.
      *
      * @param path the node of the claim
-     * @param seen the claims right after that. If the client sent the requests in another order, this one may be missing
+     * @param seen the queue right after the creation. It may lack this claim if the client reordered the requests
      */
     record Created(String path, Stat stat, ClaimQueue seen) {}
 
@@ -37,7 +37,7 @@ final class ClaimCreation {
         this.claim = claim;
     }
 
-    /** Takes one round trip if no more than the lock's node is missing. */
+    /** Takes one round trip, unless the parents of the lock's node are missing. */
     CompletableFuture<Created> create() {
         return create(1, null);
     }
@@ -46,7 +46,7 @@ final class ClaimCreation {
         LockNodeCache nodes = session.nodes();
         CompletableFuture<Reply> container = nodes.exists(lock) ? null : requests.createContainer(lock);
         if (container != null) {
-            // It has to be deleted again even if the claim gets no node.
+            // Track the container, which must be deleted later even if the claim gets no node.
             container.thenAccept(reply -> nodes.seen(lock, !reply.isNoNode()));
         }
         CompletableFuture<Reply> created = requests.create(
@@ -72,7 +72,7 @@ final class ClaimCreation {
         });
     }
 
-    /** The lock's node did not exist: its parents are missing, or its last claim left at this moment. */
+    /** Retries after the lock's node was missing: either its parents do not exist, or its last claim has just left. */
     private CompletableFuture<Created> createAgain(int attempt, Reply container, @Nullable Throwable parentsFailure) {
         if (!container.isNoNode()) {
             return create(attempt, null);
@@ -83,7 +83,7 @@ final class ClaimCreation {
         List<CompletableFuture<Reply>> parents =
                 requests.createParents(session.paths().parents());
         return CompletableFuture.allOf(parents.toArray(CompletableFuture[]::new))
-                // A client without the right to create a parent is refused even if the parent exists.
+                // A client without permission to create a parent is rejected even if the parent exists.
                 .handle((all, failure) -> Optional.ofNullable(failure))
                 .thenCompose(
                         failure -> failure.isEmpty() && parents.get(0).join().isNoNode()
@@ -91,7 +91,7 @@ final class ClaimCreation {
                                 : create(attempt, failure.orElse(null)));
     }
 
-    /** Above the first of the parents is only the path that the client puts before all others. */
+    /** If even the topmost parent cannot be created, the client's chroot must be missing. */
     private IOException missingChroot() {
         Connection connection = session.connection();
         return new IOException("ZooKeeper at %s has no node '%s', below which this client works; create it: create %s"

@@ -11,25 +11,25 @@ import java.util.regex.Pattern;
  * The path of a claim's node: {@code <lock>/<holder>#<number>}, and {@code <lock>/<holder>#<kind>#<number>} if it is not
  * exclusive, see {@link Place#kind}. ZooKeeper appends the number when it creates the node.
  *
- * @param path the whole
+ * @param path the full path
  * @param holderId see {@link HolderId}
- * @param place beside which claims it can have the lock
- * @param number the order of creation
+ * @param place the lock mode and permit limit
+ * @param number the sequence number
  */
 record ClaimPath(String path, String holderId, Place place, long number) {
 
     private static final Pattern NODE = Pattern.compile("([^#]+)(?:#(.*))?#(-?\\d{1,18})");
 
-    /** However a later version names its claims, ZooKeeper appends their number. */
+    /** Matches a claim of a later version: whatever its name, it ends in a sequence number. */
     private static final Pattern LATER_NODE = Pattern.compile("(.+)(\\d{10})");
 
-    /** Returns what the paths of a claim's nodes begin with. */
+    /** Returns the path of a claim's node without the sequence number. */
     static String prefix(String lock, LockClaim claim) {
         String kind = claim.mode() == LockMode.EXCLUSIVE ? "" : "#" + new Place(claim.mode(), claim.permits()).kind();
         return lock + "/" + HolderId.write(claim.holder()) + kind + "#";
     }
 
-    /** Returns nothing if the node is not a claim. */
+    /** Returns empty if the node is not a claim. */
     static Optional<ClaimPath> parse(String lock, String node) {
         Matcher parts = NODE.matcher(node);
         if (!parts.matches()) {
@@ -47,7 +47,7 @@ record ClaimPath(String path, String holderId, Place place, long number) {
         return Optional.of(new ClaimPath(lock + "/" + node, parts.group(1), place, number));
     }
 
-    /** Whether ZooKeeper has stopped counting, so that the number says nothing about the order. */
+    /** Whether the sequence counter has overflowed, so that the number no longer reflects the order. */
     boolean isBeyondOrder() {
         return number < 0 || number >= Integer.MAX_VALUE;
     }

@@ -5,9 +5,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The claims of one lock in the order of their creation. The first of them have the lock, see {@link Place}.
+ * The claims of one lock in creation order. The leading claims hold the lock, see {@link Place}.
  *
- * <p>ZooKeeper counts from 0 again when the lock's node was removed, but then no earlier claim is left to compare with.
+ * <p>Sequence numbers restart at 0 when the lock's node is recreated, but no earlier claim is left by then.
  */
 final class ClaimQueue {
 

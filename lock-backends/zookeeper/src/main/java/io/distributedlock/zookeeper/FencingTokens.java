@@ -3,11 +3,11 @@ package io.distributedlock.zookeeper;
 import io.distributedlock.spi.LockGrant;
 
 /**
- * The tokens of a grant: {@code czxid × 64 + n}. The czxid numbers the transaction that created the claim's node. It only
- * grows while an ensemble keeps its data, and claims get the lock in the order of their creation.
+ * Derives fencing tokens: {@code czxid × 64 + n}. The czxid is the id of the transaction that created the claim's node.
+ * It increases as long as the ensemble keeps its data, and claims are granted in creation order.
  *
- * <p>A grant has 63 of the 64 numbers. The last one is for a forced release: it is greater than the tokens of the grant that
- * it ends, and smaller than those of the claims that wait already.
+ * <p>A grant uses 63 of the 64 values. The last is reserved for a forced release: it is greater than the tokens of the
+ * evicted holder, and smaller than those of the claims that are already waiting.
  */
 final class FencingTokens {
 

@@ -11,13 +11,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds requests back, in their order, while there is no connection. Curator does that too, but it keeps each request until
- * the connection returns, even those that failed long ago, and then searches them one by one: a minute without ZooKeeper cost
- * an instance with 20 000 claims 750 MB and another half a minute.
+ * Queues requests in order while there is no connection. Curator does that too, but it keeps every request until the
+ * connection returns, even those that failed long ago, and then searches them linearly: with 20,000 claims, a
+ * one-minute outage costs 750 MB and another half a minute.
  */
 final class Gate {
 
-    /** In a JVM that just started on a busy processor, the first connection has taken six seconds. */
+    /** The timeout for the first connection, which can take six seconds in a new JVM on a busy CPU. */
     static final Duration FIRST_CONNECTION = Duration.ofSeconds(10);
 
     private static final long PAUSE = MILLISECONDS.toNanos(20);
@@ -35,7 +35,7 @@ final class Gate {
         this.alarms = alarms;
     }
 
-    /** Completes when there is a connection; exceptionally if that takes longer than the connection timeout. */
+    /** Completes when there is a connection, or fails after the connection timeout. */
     CompletableFuture<@Nullable Void> pass() {
         if (waiting.isEmpty() && connection.isConnected()) {
             return CompletableFuture.completedFuture(null);
@@ -46,7 +46,7 @@ final class Gate {
         return passage;
     }
 
-    /** Whether the first connection is being made, and has time left. */
+    /** Whether the first connection attempt is in progress and has not timed out. */
     boolean isOpening() {
         return !connection.wasConnected() && firstUntilNanos - System.nanoTime() > 0;
     }
@@ -66,7 +66,10 @@ final class Gate {
         }
     }
 
-    /** Runs on the timer's thread. A request leaves the queue after it was sent: until then, later ones wait behind it. */
+    /**
+     * Runs on the timer thread. A request leaves the queue only after it was sent, so later requests cannot overtake
+     * it.
+     */
     private void letPass() {
         looking.set(false);
         for (Waiting next = waiting.peek(); next != null; next = waiting.peek()) {

@@ -8,8 +8,8 @@ import java.util.Base64;
 import java.util.UUID;
 
 /**
- * A holder in the name of its node. The names of all nodes of a session have to fit into one transaction, see {@link
- * SessionSize}: so a UUID, which the engine's holders are, takes 22 characters instead of 36.
+ * Encodes a holder id for a node name. All node names of a session must fit into one transaction (see {@link
+ * SessionSize}), so the engine's UUIDs are shortened from 36 characters to 22.
  */
 final class HolderId {
 
@@ -28,12 +28,12 @@ final class HolderId {
                 return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.array());
             }
         } catch (IllegalArgumentException e) {
-            // Not a UUID: written as text.
+            // Not a UUID: encoded as a string below.
         }
         return TEXT + LockPaths.encode(holder);
     }
 
-    /** Returns the id itself if it was not written here. */
+    /** Returns the id unchanged if it is not in this encoding. */
     static String read(String id) {
         try {
             if (id.charAt(0) == TEXT) {

@@ -12,10 +12,10 @@ import java.util.function.BiFunction;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
-/** Shows a lock from outside, and takes it away from its holders. */
+/** Inspects locks, and removes their holders for a forced release. */
 final class LockInspector {
 
-    /** How often a queue is read whose holders leave before their nodes can be read. */
+    /** The limit on rereading a queue whose holders leave before their nodes can be read. */
     private static final int MAX_READS = 100;
 
     private final Requests requests;
@@ -45,13 +45,13 @@ final class LockInspector {
                         }));
     }
 
-    /** What a claim's node says. */
+    /** Builds a holder or a waiter from a claim's node. */
     private interface Description<T> {
 
         T of(ClaimPath claim, Stat stat, @Nullable HolderInfo info);
     }
 
-    /** Leaves out claims that have left meanwhile. */
+    /** Skips claims that have left in the meantime. */
     private <T> CompletableFuture<List<T>> read(List<ClaimPath> claims, Description<T> description) {
         List<CompletableFuture<Optional<T>>> reads = claims.stream()
                 .map(claim -> requests.read(claim.path()).thenApply(reply -> describe(claim, reply, description)))
@@ -83,7 +83,10 @@ final class LockInspector {
                 HolderId.read(claim.holderId()), claim.place().mode(), Instant.ofEpochMilli(stat.getCtime()), info);
     }
 
-    /** Returns a token above those of all holders; empty if there was none, or the last one has just left. */
+    /**
+     * Deletes the holders' nodes and returns a token above all of theirs; empty if there was no holder, or the last one
+     * has just left.
+     */
     CompletableFuture<Optional<Long>> removeHolders(String name) {
         return queue(name, Requests::confirm).thenCompose(queue -> {
             List<ClaimPath> holders = queue.holders();
@@ -93,7 +96,7 @@ final class LockInspector {
             // The last one was created last, and has the greatest token.
             return requests.stat(holders.get(holders.size() - 1).path()).thenCompose(reply -> {
                 Stat stat = reply.stat();
-                // The deletions may find nothing: a client that repeats requests may have deleted the nodes already.
+                // The deletes may find nothing: a client that retries may have deleted the nodes already.
                 return stat == null
                         ? CompletableFuture.completedFuture(Optional.empty())
                         : requests.deleteAll(holders)
@@ -102,7 +105,7 @@ final class LockInspector {
         });
     }
 
-    /** @param first makes sure that the server shows the changes so far */
+    /** @param first the request that brings the server up to date before the read */
     private CompletableFuture<ClaimQueue> queue(
             String name, BiFunction<Requests, String, CompletableFuture<Reply>> first) {
         String lock = paths.lock(name);

@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Remembers which nodes of locks exist, so that the next claim need not create them, and deletes them when they were idle for
- * a while. The server removes empty ones too, but only some thousands a minute.
+ * Caches which lock nodes (the parents of claims) exist, so that the next claim need not create them, and deletes idle
+ * ones. The server also removes empty containers, but only a few thousand per minute.
  */
 final class LockNodeCache {
 
     private static final Duration IDLE = Duration.ofSeconds(1);
 
-    /** So many idle ones are kept: a service that locks each order once comes back to none of them. */
+    /** The limit on idle nodes: a service that locks each order once never reuses them. */
     private static final int MAX_IDLE = 1000;
 
     private static final class Use {
@@ -29,7 +29,7 @@ final class LockNodeCache {
 
     private final Map<String, Use> claimed = new HashMap<>();
 
-    /** Since when, the longest first. */
+    /** The time since which each node has been idle, oldest first. */
     private final Map<String, Long> idle = new LinkedHashMap<>();
 
     private final Alarms alarms;
@@ -66,7 +66,7 @@ final class LockNodeCache {
         }
     }
 
-    /** Has the node of a claimed lock replaced when the last claim of this instance has left it. */
+    /** Marks a lock's node to be recreated once the last claim of this instance has left. */
     synchronized void ranOutOfNumbers(String lock) {
         Use use = claimed.get(lock);
         if (use != null) {
@@ -74,7 +74,7 @@ final class LockNodeCache {
         }
     }
 
-    /** Follows each {@link #claimed}. */
+    /** Must be called once for each call of {@link #claimed}. */
     void left(String lock) {
         List<String> superfluous = List.of();
         boolean outOfNumbers;

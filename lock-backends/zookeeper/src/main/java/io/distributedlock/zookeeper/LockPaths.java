@@ -25,7 +25,7 @@ final class LockPaths {
         return base + "/" + encode(name);
     }
 
-    /** Returns the nodes above a lock, the uppermost first. */
+    /** Returns the ancestors of a lock's node, topmost first. */
     List<String> parents() {
         List<String> parents = new ArrayList<>();
         for (int end = base.indexOf('/', 1); end > 0; end = base.indexOf('/', end + 1)) {
@@ -35,7 +35,7 @@ final class LockPaths {
         return parents;
     }
 
-    /** ZooKeeper allows no slashes, control characters, '.' and '..' as names of nodes. */
+    /** Escapes what ZooKeeper forbids in a node name: slashes, control characters, and the names '.' and '..'. */
     static String encode(String name) {
         String encoded = URLEncoder.encode(name, UTF_8).replace("%3A", ":");
         return encoded.equals(".") || encoded.equals("..") ? encoded.replace(".", "%2E") : encoded;

@@ -7,16 +7,16 @@ import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 
-/** Reports once what became of a node. The client sets the watch again by itself after a reconnect. */
+/** A one-shot watch on a node. The client restores the watch after a reconnect. */
 final class NodeWatch implements Watcher {
 
-    /** What became of the node. */
+    /** What happened to the watched node. */
     enum News {
-        /** The claim behind it has the lock. For that, the data of the node changed, see {@link Requests#handOn}. */
+        /** The lock was handed to the next claim. This is signaled by a data change, see {@link Requests#handOn}. */
         HANDED_ON,
-        /** It was deleted, for whatever reason. */
+        /** The node was deleted, for any reason. */
         GONE,
-        /** The session that watched it is over. */
+        /** The watching session has ended. */
         UNKNOWN
     }
 
@@ -34,8 +34,8 @@ final class NodeWatch implements Watcher {
     }
 
     /**
-     * Forgets the watch here. The server forgets it when the node is deleted: it keeps at most one watch for each node and
-     * session, which others here may need.
+     * Removes the watch locally. The server drops it when the node is deleted: it keeps one watch per node and session,
+     * which other claims of this instance may still need.
      */
     void cancel(Requests requests) {
         if (isSet) {

@@ -31,7 +31,7 @@ final class NoteIndex {
         this.paths = paths;
     }
 
-    /** Is no lock, because their names are URL-encoded. */
+    /** Cannot collide with a lock, because lock names are URL-encoded. */
     String root() {
         return paths.base() + "/#notes";
     }
@@ -53,7 +53,9 @@ final class NoteIndex {
                 .thenCompose(root -> requests.create(bucket(lock), CreateMode.PERSISTENT, new byte[0]));
     }
 
-    /** Lists a lock, unless it is listed. Must follow the write of the note: a cleanup could remove an earlier entry. */
+    /**
+     * Adds a lock to the index if it is absent. Must follow the write of the note, or a cleanup could remove the entry.
+     */
     CompletableFuture<Reply> add(String lock) {
         return createEntry(lock)
                 .thenCompose(entry -> entry.isNoNode()
@@ -74,7 +76,7 @@ final class NoteIndex {
         return UUID.nameUUIDFromBytes(nameOf(lock));
     }
 
-    /** Without the parents, which differ between clients with and without a chroot. */
+    /** Returns the last path segment, because the parents differ between clients with and without a chroot. */
     private static byte[] nameOf(String lock) {
         return lock.substring(lock.lastIndexOf('/') + 1).getBytes(UTF_8);
     }

@@ -10,9 +10,9 @@ import org.apache.zookeeper.client.HostProvider;
 import org.apache.zookeeper.client.StaticHostProvider;
 
 /**
- * Makes clients that connect again about a second after a server was started, at the latest. ZooKeeper's own sleep for up to a second
- * before each attempt, and for another one when they have tried all servers: here, that one is short. A call has three seconds, and
- * the first attempt may come before the server is ready.
+ * Creates ZooKeeper clients that reconnect within about a second of a server's start. The default client sleeps for up
+ * to a second before each attempt, and for another second after trying all servers; this factory shortens the second
+ * sleep. A call times out after three seconds, and the first attempt may come before the server is ready.
  */
 final class PromptClient implements ZookeeperFactory {
 

@@ -6,7 +6,7 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
-/** What ZooKeeper replied: success, or a result that is expected, such as "no such node". */
+/** A reply from ZooKeeper: success, or an expected result such as "no such node". */
 record Reply(Code code, CuratorEvent event, long sentNanos) {
 
     boolean isOk() {

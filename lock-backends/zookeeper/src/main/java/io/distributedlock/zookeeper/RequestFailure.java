@@ -6,7 +6,7 @@ import java.io.Serial;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 
-/** ZooKeeper refused a request, or its result is unknown. The message names the fix where repeating does not help. */
+/** ZooKeeper rejected a request, or its outcome is unknown. Where a retry cannot help, the message names the fix. */
 final class RequestFailure extends IOException {
 
     @Serial
@@ -19,7 +19,7 @@ final class RequestFailure extends IOException {
         this.code = code;
     }
 
-    /** Whether access rules are the reason: only an administrator can change them. */
+    /** Whether an ACL caused the failure, which only an administrator can fix. */
     static boolean isForbidden(Throwable failure) {
         return Causes.unwrap(failure) instanceof RequestFailure refusal && refusal.code == Code.NOAUTH;
     }

@@ -10,10 +10,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all claims of this instance share.
+ * The state and services shared by all claims of this instance.
  *
  * @param pollInterval how long a waiting claim relies on its watch before it reads the queue again
- * @param wake tells a claim by its holder that it may have the lock
+ * @param wake wakes the claim with this holder id, because it may now have the lock
  * @param isLeaving whether the claim of a holder was released
  */
 record Session(
@@ -30,20 +30,20 @@ record Session(
         Consumer<String> wake,
         Predicate<String> isLeaving) {
 
-    /** Proves the session, see {@link SessionProof}. */
+    /** Confirms that the session is alive, see {@link SessionProof}. */
     CompletableFuture<Reply> confirm() {
         return requests.confirm(paths.base());
     }
 
-    /** Whether another session has followed this one. While there is none, this one may still come back. */
+    /** Whether a new session has replaced the given one. Until then, the given one may still recover. */
     boolean isOver(long session) {
         long current = connection.sessionId();
         return current != 0 && current != session;
     }
 
     /**
-     * Returns the lease that a claim gets: never longer than a proof of the session is worth. The lock-delay is the last part
-     * of the session: the lease is over here, and no other claim gets the lock yet.
+     * Returns a claim's lease time, capped at how long a session confirmation is valid. The lock-delay is the last part
+     * of the session timeout: the lease has expired locally, but no other claim gets the lock yet.
      */
     Duration leaseOf(LockClaim claim) {
         Duration most = SessionProof.worth(connection.sessionTimeout().minus(claim.lockDelay()));
@@ -52,9 +52,10 @@ record Session(
     }
 
     /**
-     * Counts the node of a claim that is going to be created.
+     * Checks that a claim's node may be created, and counts it against the session's size.
      *
-     * @return why it must not be created: the session has no room for its lock-delay, or too many nodes; {@code null} if it may
+     * @return {@code null} if the node may be created; otherwise the error: the lock-delay does not fit into the
+     *     session timeout, or the session has too many nodes
      */
     @Nullable
     IOException admit(LockClaim claim, String node) {

@@ -10,9 +10,9 @@ import org.apache.zookeeper.common.ZKConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The size of the transaction that will end the session, which names all its nodes. If it is larger than {@code
- * jute.maxbuffer}, servers can neither follow their leader nor start again (ZOOKEEPER-4306). So claims may fill half of that;
- * the other half is for what the application creates by the same client.
+ * Limits the size of the transaction that closes the session, which lists all its ephemeral nodes. If that exceeds
+ * {@code jute.maxbuffer}, servers can neither follow their leader nor restart (ZOOKEEPER-4306). Claims may use half of
+ * the limit; the other half is for nodes that the application creates with the same client.
  */
 final class SessionSize {
 
@@ -27,7 +27,7 @@ final class SessionSize {
     private long session;
     private int bytes;
 
-    /** @param chroot what the client puts before each path */
+    /** @param chroot the prefix that the client adds to each path */
     SessionSize(String chroot) {
         this.chroot = chroot;
     }
@@ -35,8 +35,8 @@ final class SessionSize {
     /**
      * Counts a node that is going to be created in this session.
      *
-     * @param node its path without the number
-     * @return why it must not be created; {@code null} if it may
+     * @param node the node's path without the sequence number
+     * @return {@code null} if the node may be created, otherwise the error
      */
     synchronized @Nullable IOException add(long current, String node) {
         if (current != 0 && current != session) {

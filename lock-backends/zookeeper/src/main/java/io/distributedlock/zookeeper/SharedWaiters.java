@@ -17,8 +17,8 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The shared claims of this instance that wait. Whether one has the lock depends on all claims before it, not on a single node.
- * So each change of a queue leads to one list of its claims, which says for all waiters here whether they have the lock.
+ * This instance's waiting shared claims. Whether a shared claim holds the lock depends on all claims ahead of it, not
+ * on a single node. Each change of a queue therefore triggers one listing, which serves all local waiters.
  */
 final class SharedWaiters {
 
@@ -30,7 +30,7 @@ final class SharedWaiters {
     private final Alarms alarms;
     private final Map<String, WatchedQueue> queues = new HashMap<>();
 
-    /** @param turns one thread, on which all of this runs */
+    /** @param turns the single thread that runs everything in this class */
     SharedWaiters(Connection connection, Gate gate, SessionProof proof, Alarms alarms, Executor turns) {
         this.turns = turns;
         this.alarms = alarms;
@@ -40,7 +40,8 @@ final class SharedWaiters {
     /**
      * Adds a claim whose node exists.
      *
-     * @param listener hears once: {@link News#HANDED_ON} when the claim has the lock, {@link News#UNKNOWN} if it has to look
+     * @param listener called once: with {@link News#HANDED_ON} when the claim has the lock, or with {@link
+     *     News#UNKNOWN} if it must reread the queue
      */
     void add(String lock, String path, Consumer<News> listener) {
         turns.execute(() -> queues.computeIfAbsent(lock, WatchedQueue::new).add(path, listener));
@@ -55,13 +56,13 @@ final class SharedWaiters {
         });
     }
 
-    /** A lock with claims that wait, or did until its last change. */
+    /** The queue of a lock that has local waiters, or had some until its last change. */
     private final class WatchedQueue implements Watcher {
 
         private final String lock;
         private final Map<String, Consumer<News>> waiting = new HashMap<>();
 
-        /** The last list, {@code null} when it is out of date and the next one is under way. */
+        /** The last listing; {@code null} while it is stale and the next one is in flight. */
         private @Nullable ClaimQueue seen;
 
         WatchedQueue(String lock) {
@@ -104,7 +105,7 @@ final class SharedWaiters {
             }
         }
 
-        /** The claims find out themselves what happened. */
+        /** Stops watching, and makes each waiter reread the queue. */
         private void end() {
             queues.remove(lock, this);
             Set.copyOf(waiting.keySet()).forEach(path -> report(path, News.UNKNOWN));

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Watches the claims before one that waits. */
+/** Watches the claims ahead of a waiting claim. */
 final class TurnWatch {
 
     private final Session session;
@@ -26,18 +26,24 @@ final class TurnWatch {
         this.claim = claim;
     }
 
-    /** Returns paths of the nodes that were ahead when the claim looked, in their order. None can join them. Empty if it does not wait. */
+    /**
+     * Returns the paths that were ahead at the last read, in order; empty if the claim is not waiting. No node can be
+     * inserted among them.
+     */
     List<String> ahead() {
         return ahead;
     }
 
-    /** Returns what became of the last one ahead; {@code null} while it is there. */
+    /** Returns what happened to the predecessor, or {@code null} while it exists. */
     @Nullable
     News news() {
         return news;
     }
 
-    /** Completes with whether the last one ahead still exists. Only then there will be news, once. */
+    /**
+     * Starts watching, and completes with whether the predecessor still exists. Only then will there be a notification,
+     * and only one.
+     */
     CompletableFuture<Boolean> start(List<String> before, ClaimNode mine) {
         startedNanos = System.nanoTime();
         news = null;
@@ -70,12 +76,12 @@ final class TurnWatch {
         return System.nanoTime() - startedNanos >= session.pollInterval().toNanos();
     }
 
-    /** The news was heard. */
+    /** Called once the notification has been handled. */
     void end() {
         ahead = List.of();
     }
 
-    /** The claim leaves, or reads the queue again. */
+    /** Cancels the watch because the claim leaves or rereads the queue. */
     void cancel() {
         end();
         cancel.run();

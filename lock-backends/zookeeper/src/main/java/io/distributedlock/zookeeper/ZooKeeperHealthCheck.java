@@ -13,13 +13,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Acquires and releases a lock of its own. Nothing less shows a server that can only be read, a missing right or a quota.
+ * The health check. Acquires and releases a dedicated lock, because only that reveals a read-only server, a missing
+ * permission or an exhausted quota.
  */
 final class ZooKeeperHealthCheck {
 
     private static final Duration SHORT_SESSION = Duration.ofSeconds(4);
 
-    /** Health is asked for every few seconds, and a late reply counts as none. */
+    /** The check's timeout. Health is polled every few seconds, and a late reply counts as a failure. */
     private static final Duration MAX_PATIENCE = Duration.ofMillis(1_500);
 
     private static final Duration LONGER_THAN_A_CHECK = Gate.FIRST_CONNECTION.multipliedBy(2);
@@ -29,7 +30,10 @@ final class ZooKeeperHealthCheck {
     private final ZooKeeperLockBackend backend;
     private final Alarms alarms;
 
-    /** For a lock that no other instance uses. It is the same each time: where it cannot be deleted, only one node stays. */
+    /**
+     * A claim on a lock that no other instance uses. The name is fixed, so at most one node leaks if deletes are
+     * forbidden.
+     */
     private final LockClaim claim =
             LockTrial.claim("health-check:" + UUID.randomUUID(), "health check").withWaitTime(LONGER_THAN_A_CHECK);
 
@@ -44,7 +48,7 @@ final class ZooKeeperHealthCheck {
 
     CompletableFuture<BackendStatus> run() {
         CompletableFuture<BackendStatus> status = new CompletableFuture<>();
-        // The application's client may repeat requests for longer than that.
+        // The application's client may keep retrying for longer than this timeout.
         Alarm alarm = alarms.set(patience().toNanos(), () -> status.completeExceptionally(connection.silence()));
         CompletableFuture<Duration> roundTrip =
                 requests.sync("/").thenApply(reply -> Duration.ofNanos(System.nanoTime() - reply.sentNanos()));

@@ -1,4 +1,4 @@
-/** Locks in ZooKeeper: one ephemeral node for each claim, in the order of their creation. */
+/** The ZooKeeper backend: one ephemeral sequential node per claim, granted in FIFO order. */
 @NullMarked
 package io.distributedlock.zookeeper;
 
