@@ -1,4 +1,4 @@
--- Tells the first waiting claims, at most so many, to ask again at this time (ms).
+-- Tells the first `count` waiters to retry at time `at` (ms).
 local function look(count, at)
   for _, waiting in ipairs(redis.call('zrange', queue, 0, count - 1)) do
     local other, inbox = string.match(waiting, '^(%S+) (%S+)')
@@ -29,10 +29,10 @@ else
   if not value or isSharedLock() then turn, from = advance() end
 end
 if had and keep ~= '0' then
-  -- No script runs when this time is over, and the waiting claims might ask again much later.
+  -- No script runs when the keep time expires, and the waiters might not retry until much later.
   look(100, after(keep))
 elseif ends and from and from < ends then
-  -- The first claim may have its turn earlier than it was told: it counted on the lease that is gone now.
+  -- The first waiter may get the lock earlier than it was told, because the lease that it was waiting for is gone.
   look(1, from)
 end
 if tombstoneTime ~= '0' then
