@@ -18,7 +18,7 @@ sealed interface HandOffMessage {
     record Granted(String holder, long token, int tokens, long atMicros, long leaseMillis) implements HandOffMessage {}
 
     /** The lock may be free after this delay, so the claim should retry then. */
-    record AskLater(String holder, long inMillis) implements HandOffMessage {}
+    record RetryLater(String holder, long inMillis) implements HandOffMessage {}
 
     /** Returns {@code null} for an unknown message, since any client can publish to the channel. */
     static @Nullable HandOffMessage parse(String text) {
@@ -33,7 +33,7 @@ sealed interface HandOffMessage {
                         Long.parseLong(field[5]));
             }
             if (field[0].equals("look") && field.length == 3) {
-                return new AskLater(FieldCodec.decode(field[1]), Long.parseLong(field[2]));
+                return new RetryLater(FieldCodec.decode(field[1]), Long.parseLong(field[2]));
             }
         } catch (IllegalArgumentException e) {
             return null;

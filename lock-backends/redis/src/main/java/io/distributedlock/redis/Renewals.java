@@ -66,9 +66,9 @@ final class Renewals {
         Map<Terms, List<Integer>> alike =
                 IntStream.range(0, grants.size()).boxed().collect(groupingBy(this::terms));
         List<CompletableFuture<?>> sent = new ArrayList<>();
-        for (List<Integer> places : alike.values()) {
-            for (int from = 0; from < places.size(); from += size) {
-                sent.add(send(places.subList(from, Math.min(places.size(), from + size))));
+        for (List<Integer> indexes : alike.values()) {
+            for (int from = 0; from < indexes.size(); from += size) {
+                sent.add(send(indexes.subList(from, Math.min(indexes.size(), from + size))));
             }
         }
         CompletableFuture<Void> all = CompletableFuture.allOf(sent.toArray(CompletableFuture[]::new));
@@ -81,21 +81,21 @@ final class Renewals {
         return all.handle((done, failure) -> outcome(failure)).thenCompose(identity());
     }
 
-    private Terms terms(int place) {
-        LockClaim claim = grants.get(place).claim();
+    private Terms terms(int index) {
+        LockClaim claim = grants.get(index).claim();
         return new Terms(claim.mode(), claim.leaseTime(), claim.lockDelay(), claim.minHold());
     }
 
-    /** @param places the indexes of grants with the same terms */
-    private CompletableFuture<?> send(List<Integer> places) {
-        List<LockGrant> batch = places.stream().map(grants::get).toList();
+    /** @param indexes the indexes of grants with the same terms */
+    private CompletableFuture<?> send(List<Integer> indexes) {
+        List<LockGrant> batch = indexes.stream().map(grants::get).toList();
         AtomicLong sentNanos = new AtomicLong();
         return scripts.renew(batch, () -> sentNanos.set(System.nanoTime())).whenComplete((flags, failure) -> {
             Renewal result = failure == null
                     ? new Renewal.Renewed(sentNanos.get(), batch.get(0).claim().leaseTime())
                     : new Renewal.Unknown(Causes.unwrap(failure));
-            for (int i = 0; i < places.size(); i++) {
-                results.set(places.get(i), failure != null || flags.charAt(i) == '1' ? result : NOT_HELD);
+            for (int i = 0; i < indexes.size(); i++) {
+                results.set(indexes.get(i), failure != null || flags.charAt(i) == '1' ? result : NOT_HELD);
             }
         });
     }

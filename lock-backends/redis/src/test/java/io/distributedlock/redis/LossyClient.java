@@ -63,7 +63,7 @@ final class LossyClient implements AutoCloseable {
 
     /** Runs the acquire script once, as a client that repeats it after a reconnect. */
     CompletableFuture<AcquireReply> replay(LockClaim claim, String inbox) {
-        return scripts.acquire(claim, StoredClaim.of(claim, inbox), claim.waitTime(), claim::waitTime);
+        return scripts.acquire(claim, QueueMember.of(claim, inbox), claim.waitTime(), claim::waitTime);
     }
 
     @Override

@@ -48,7 +48,7 @@ record ClaimPath(String path, String holderId, Place place, long number) {
     }
 
     /** Whether the sequence counter has overflowed, so that the number no longer reflects the order. */
-    boolean isBeyondOrder() {
+    boolean hasOverflowed() {
         return number < 0 || number >= Integer.MAX_VALUE;
     }
 }

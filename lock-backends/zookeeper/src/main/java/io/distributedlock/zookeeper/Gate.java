@@ -20,14 +20,14 @@ final class Gate {
     /** The timeout for the first connection, which can take six seconds in a new JVM on a busy CPU. */
     static final Duration FIRST_CONNECTION = Duration.ofSeconds(10);
 
-    private static final long PAUSE = MILLISECONDS.toNanos(20);
+    private static final long POLL_INTERVAL_NANOS = MILLISECONDS.toNanos(20);
 
     private record Waiting(CompletableFuture<@Nullable Void> passage, long untilNanos) {}
 
     private final Connection connection;
     private final Alarms alarms;
     private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
-    private final AtomicBoolean looking = new AtomicBoolean();
+    private final AtomicBoolean pollScheduled = new AtomicBoolean();
     private volatile long firstUntilNanos;
 
     Gate(Connection connection, Alarms alarms) {
@@ -42,7 +42,7 @@ final class Gate {
         }
         CompletableFuture<@Nullable Void> passage = new CompletableFuture<>();
         waiting.add(new Waiting(passage, deadline()));
-        lookSoon();
+        schedulePoll();
         return passage;
     }
 
@@ -60,9 +60,9 @@ final class Gate {
         return isOpening() && firstUntilNanos - usual > 0 ? firstUntilNanos : usual;
     }
 
-    private void lookSoon() {
-        if (!looking.getAndSet(true)) {
-            alarms.set(PAUSE, this::letPass);
+    private void schedulePoll() {
+        if (!pollScheduled.getAndSet(true)) {
+            alarms.set(POLL_INTERVAL_NANOS, this::letPass);
         }
     }
 
@@ -71,14 +71,14 @@ final class Gate {
      * it.
      */
     private void letPass() {
-        looking.set(false);
+        pollScheduled.set(false);
         for (Waiting next = waiting.peek(); next != null; next = waiting.peek()) {
             if (connection.isConnected()) {
                 next.passage.complete(null);
             } else if (next.untilNanos - System.nanoTime() <= 0) {
                 next.passage.completeExceptionally(connection.silence());
             } else {
-                lookSoon();
+                schedulePoll();
                 return;
             }
             waiting.remove();

@@ -11,9 +11,9 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 final class NodeWatch implements Watcher {
 
     /** What happened to the watched node. */
-    enum News {
-        /** The lock was handed to the next claim. This is signaled by a data change, see {@link Requests#handOn}. */
-        HANDED_ON,
+    enum Notification {
+        /** The lock was handed to the next claim. This is signaled by a data change, see {@link Requests#handOff}. */
+        HANDED_OFF,
         /** The node was deleted, for any reason. */
         GONE,
         /** The watching session has ended. */
@@ -21,10 +21,10 @@ final class NodeWatch implements Watcher {
     }
 
     private final String path;
-    private final Consumer<News> listener;
+    private final Consumer<Notification> listener;
     private volatile boolean isSet;
 
-    NodeWatch(String path, Consumer<News> listener) {
+    NodeWatch(String path, Consumer<Notification> listener) {
         this.path = path;
         this.listener = listener;
     }
@@ -46,16 +46,16 @@ final class NodeWatch implements Watcher {
     @Override
     public void process(WatchedEvent event) {
         if (event.getState() == KeeperState.Expired || event.getState() == KeeperState.Closed) {
-            report(News.UNKNOWN);
+            report(Notification.UNKNOWN);
         } else if (event.getType() == EventType.NodeDeleted) {
-            report(News.GONE);
+            report(Notification.GONE);
         } else if (event.getType() == EventType.NodeDataChanged) {
-            report(News.HANDED_ON);
+            report(Notification.HANDED_OFF);
         }
     }
 
-    private void report(News news) {
+    private void report(Notification notification) {
         isSet = false;
-        listener.accept(news);
+        listener.accept(notification);
     }
 }

@@ -3,7 +3,7 @@ package io.distributedlock.zookeeper;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.distributedlock.spi.support.Alarms;
-import io.distributedlock.zookeeper.NodeWatch.News;
+import io.distributedlock.zookeeper.NodeWatch.Notification;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -23,32 +23,32 @@ import org.jspecify.annotations.Nullable;
 final class SharedWaiters {
 
     /** The client fails the requests of a broken connection before it reports the break. */
-    private static final long PAUSE = MILLISECONDS.toNanos(100);
+    private static final long BACKOFF_NANOS = MILLISECONDS.toNanos(100);
 
-    private final Executor turns;
+    private final Executor executor;
     private final Requests requests;
     private final Alarms alarms;
     private final Map<String, WatchedQueue> queues = new HashMap<>();
 
-    /** @param turns the single thread that runs everything in this class */
-    SharedWaiters(Connection connection, Gate gate, SessionProof proof, Alarms alarms, Executor turns) {
-        this.turns = turns;
+    /** @param executor the single thread that runs everything in this class */
+    SharedWaiters(Connection connection, Gate gate, SessionProof proof, Alarms alarms, Executor executor) {
+        this.executor = executor;
         this.alarms = alarms;
-        requests = new Requests(connection, gate, proof, turns);
+        requests = new Requests(connection, gate, proof, executor);
     }
 
     /**
      * Adds a claim whose node exists.
      *
-     * @param listener called once: with {@link News#HANDED_ON} when the claim has the lock, or with {@link
+     * @param listener called once: with {@link Notification#HANDED_OFF} when the claim has the lock, or with {@link
      *     News#UNKNOWN} if it must reread the queue
      */
-    void add(String lock, String path, Consumer<News> listener) {
-        turns.execute(() -> queues.computeIfAbsent(lock, WatchedQueue::new).add(path, listener));
+    void add(String lock, String path, Consumer<Notification> listener) {
+        executor.execute(() -> queues.computeIfAbsent(lock, WatchedQueue::new).add(path, listener));
     }
 
     void remove(String lock, String path) {
-        turns.execute(() -> {
+        executor.execute(() -> {
             WatchedQueue queue = queues.get(lock);
             if (queue != null) {
                 queue.waiting.remove(path);
@@ -60,7 +60,7 @@ final class SharedWaiters {
     private final class WatchedQueue implements Watcher {
 
         private final String lock;
-        private final Map<String, Consumer<News>> waiting = new HashMap<>();
+        private final Map<String, Consumer<Notification>> waiting = new HashMap<>();
 
         /** The last listing; {@code null} while it is stale and the next one is in flight. */
         private @Nullable ClaimQueue seen;
@@ -69,7 +69,7 @@ final class SharedWaiters {
             this.lock = lock;
         }
 
-        void add(String path, Consumer<News> listener) {
+        void add(String path, Consumer<Notification> listener) {
             boolean isNew = waiting.isEmpty() && seen == null;
             waiting.put(path, listener);
             if (isNew) {
@@ -86,37 +86,37 @@ final class SharedWaiters {
                     seen = new ClaimQueue(lock, reply.children());
                     report(seen);
                 } else {
-                    alarms.set(PAUSE, () -> turns.execute(this::end));
+                    alarms.set(BACKOFF_NANOS, () -> executor.execute(this::end));
                 }
             });
         }
 
         private void report(ClaimQueue queue) {
-            queue.holders().forEach(holder -> report(holder.path(), News.HANDED_ON));
+            queue.holders().forEach(holder -> report(holder.path(), Notification.HANDED_OFF));
             Set<String> deleted = new HashSet<>(waiting.keySet());
             deleted.removeIf(queue::has);
-            deleted.forEach(path -> report(path, News.UNKNOWN));
+            deleted.forEach(path -> report(path, Notification.UNKNOWN));
         }
 
-        private void report(String path, News news) {
-            Consumer<News> listener = waiting.remove(path);
+        private void report(String path, Notification notification) {
+            Consumer<Notification> listener = waiting.remove(path);
             if (listener != null) {
-                listener.accept(news);
+                listener.accept(notification);
             }
         }
 
         /** Stops watching, and makes each waiter reread the queue. */
         private void end() {
             queues.remove(lock, this);
-            Set.copyOf(waiting.keySet()).forEach(path -> report(path, News.UNKNOWN));
+            Set.copyOf(waiting.keySet()).forEach(path -> report(path, Notification.UNKNOWN));
         }
 
         @Override
         public void process(WatchedEvent event) {
             if (event.getState() == KeeperState.Expired || event.getState() == KeeperState.Closed) {
-                turns.execute(this::end);
+                executor.execute(this::end);
             } else if (event.getType() != EventType.None) {
-                turns.execute(this::changed);
+                executor.execute(this::changed);
             }
         }
 

@@ -2,7 +2,7 @@ package io.distributedlock.zookeeper;
 
 import io.distributedlock.LockMode;
 import io.distributedlock.spi.LockClaim;
-import io.distributedlock.zookeeper.NodeWatch.News;
+import io.distributedlock.zookeeper.NodeWatch.Notification;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -16,7 +16,7 @@ final class TurnWatch {
     private final LockClaim claim;
 
     private volatile List<String> ahead = List.of();
-    private volatile @Nullable News news;
+    private volatile @Nullable Notification notification;
     private volatile long startedNanos;
     private Runnable cancel = () -> {};
 
@@ -36,8 +36,8 @@ final class TurnWatch {
 
     /** Returns what happened to the predecessor, or {@code null} while it exists. */
     @Nullable
-    News news() {
-        return news;
+    Notification notification() {
+        return notification;
     }
 
     /**
@@ -46,11 +46,11 @@ final class TurnWatch {
      */
     CompletableFuture<Boolean> start(List<String> before, ClaimNode mine) {
         startedNanos = System.nanoTime();
-        news = null;
+        notification = null;
         ahead = before;
-        Consumer<News> listener = heard -> {
+        Consumer<Notification> listener = received -> {
             if (ahead == before) {
-                news = heard;
+                notification = received;
                 session.wake().accept(claim.holder());
             }
         };

@@ -21,7 +21,7 @@ final class ZooKeeperHealthCheck {
     private static final Duration SHORT_SESSION = Duration.ofSeconds(4);
 
     /** The check's timeout. Health is polled every few seconds, and a late reply counts as a failure. */
-    private static final Duration MAX_PATIENCE = Duration.ofMillis(1_500);
+    private static final Duration MAX_TIMEOUT = Duration.ofMillis(1_500);
 
     private static final Duration LONGER_THAN_A_CHECK = Gate.FIRST_CONNECTION.multipliedBy(2);
 
@@ -49,7 +49,7 @@ final class ZooKeeperHealthCheck {
     CompletableFuture<BackendStatus> run() {
         CompletableFuture<BackendStatus> status = new CompletableFuture<>();
         // The application's client may keep retrying for longer than this timeout.
-        Alarm alarm = alarms.set(patience().toNanos(), () -> status.completeExceptionally(connection.silence()));
+        Alarm alarm = alarms.set(timeout().toNanos(), () -> status.completeExceptionally(connection.silence()));
         CompletableFuture<Duration> roundTrip =
                 requests.sync("/").thenApply(reply -> Duration.ofNanos(System.nanoTime() - reply.sentNanos()));
         var unused = LockTrial.run(backend, claim)
@@ -67,12 +67,12 @@ final class ZooKeeperHealthCheck {
     }
 
     /** The first check comes from the engine at startup, and may wait for the first connection. */
-    private Duration patience() {
+    private Duration timeout() {
         if (!asked.getAndSet(true)) {
-            return Gate.FIRST_CONNECTION.plus(MAX_PATIENCE);
+            return Gate.FIRST_CONNECTION.plus(MAX_TIMEOUT);
         }
         Duration connecting = connection.connectionTimeout();
-        return connecting.compareTo(MAX_PATIENCE) < 0 ? connecting : MAX_PATIENCE;
+        return connecting.compareTo(MAX_TIMEOUT) < 0 ? connecting : MAX_TIMEOUT;
     }
 
     private List<String> findings(Duration negotiated) {

@@ -16,16 +16,16 @@ final class Ballot {
 
     private final int nodes;
     private final int majority;
-    private final Duration patience;
+    private final Duration splitVoteTimeout;
     private final Alarms alarms;
     private final List<String> replies = new ArrayList<>();
     private final List<Throwable> failures = new ArrayList<>();
     private final CompletableFuture<Votes> result = new CompletableFuture<>();
 
-    private Ballot(int nodes, Duration patience, Alarms alarms) {
+    private Ballot(int nodes, Duration splitVoteTimeout, Alarms alarms) {
         this.nodes = nodes;
         this.majority = nodes / 2 + 1;
-        this.patience = patience;
+        this.splitVoteTimeout = splitVoteTimeout;
         this.alarms = alarms;
     }
 
@@ -34,10 +34,10 @@ final class Ballot {
      * reply.
      *
      * @param replies one for each node
-     * @param patience how long to wait for the remaining nodes once a majority has replied without agreeing
+     * @param splitVoteTimeout how long to wait for the remaining nodes once a majority has replied without agreeing
      */
-    static CompletableFuture<Votes> count(List<CompletableFuture<String>> replies, Duration patience, Alarms alarms) {
-        Ballot ballot = new Ballot(replies.size(), patience, alarms);
+    static CompletableFuture<Votes> count(List<CompletableFuture<String>> replies, Duration splitVoteTimeout, Alarms alarms) {
+        Ballot ballot = new Ballot(replies.size(), splitVoteTimeout, alarms);
         replies.forEach(reply -> reply.whenComplete(ballot::add));
         return ballot.result;
     }
@@ -60,7 +60,7 @@ final class Ballot {
         } else if (votes.agreed().isPresent() || replied + failed == nodes) {
             result.complete(votes);
         } else if (reply != null && replied == majority) {
-            Alarms.Alarm end = alarms.set(patience.toNanos(), () -> result.complete(votes()));
+            Alarms.Alarm end = alarms.set(splitVoteTimeout.toNanos(), () -> result.complete(votes()));
             result.whenComplete((known, unknown) -> end.cancel());
         }
     }

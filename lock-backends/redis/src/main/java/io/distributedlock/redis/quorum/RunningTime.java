@@ -45,10 +45,10 @@ final class RunningTime {
             return Duration.ZERO;
         }
         Duration seen = Duration.ofNanos(System.nanoTime() - seenNanos);
-        Duration worked = worked(info);
-        Duration missing = needed.minus(seen.compareTo(worked) < 0 ? worked : seen);
+        Duration cpuTime = cpuTime(info);
+        Duration missing = needed.minus(seen.compareTo(cpuTime) < 0 ? cpuTime : seen);
         if (missing.isNegative() || missing.isZero()) {
-            leaveId(redis, id);
+            storeRunId(redis, id);
         }
         return missing;
     }
@@ -57,7 +57,7 @@ final class RunningTime {
      * Ignores errors: a server that refuses writes may still renew locks. Without the stored id, the next instance must
      * observe the server itself.
      */
-    private void leaveId(RedisCommands<String, String> redis, String id) {
+    private void storeRunId(RedisCommands<String, String> redis, String id) {
         try {
             redis.set(key, id);
         } catch (RedisCommandExecutionException refused) {
@@ -72,7 +72,7 @@ final class RunningTime {
     }
 
     /** Returns the CPU time of the server's main thread, or zero if the server does not report it. */
-    static Duration worked(String info) {
+    static Duration cpuTime(String info) {
         return seconds(info, "used_cpu_user_main_thread").plus(seconds(info, "used_cpu_sys_main_thread"));
     }
 

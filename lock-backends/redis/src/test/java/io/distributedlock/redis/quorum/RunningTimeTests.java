@@ -129,7 +129,7 @@ class RunningTimeTests extends ClosingTests {
         for (Redis node : nodes) {
             await().pollInterval(Duration.ZERO).atMost(Duration.ofMinutes(1)).until(() -> {
                 node.commands().eval(work, ScriptOutputType.STATUS);
-                return RunningTime.worked(node.commands().info()).compareTo(LONGEST_LEASE) > 0;
+                return RunningTime.cpuTime(node.commands().info()).compareTo(LONGEST_LEASE) > 0;
             });
         }
 

@@ -13,10 +13,10 @@ public final class RedisTimeouts {
     public static final Duration ONE_OF_SEVERAL = Duration.ofSeconds(1);
 
     /** The backoff between a failure and its retry. */
-    public static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
+    public static final Duration RETRY_BACKOFF = Duration.ofSeconds(1);
 
     /** The interval between pings on the pub/sub connection while claims wait. */
-    public static final Duration PING_PAUSE = Duration.ofSeconds(1);
+    public static final Duration PING_INTERVAL = Duration.ofSeconds(1);
 
     /** The timeout for shutting down a client. */
     public static final Duration SHUTDOWN = Duration.ofSeconds(2);
@@ -33,28 +33,28 @@ public final class RedisTimeouts {
     /** The timeout for closing a connection. */
     static final Duration CLOSE = Duration.ofMillis(500);
 
-    private static final Duration LEAST_FOR_ACQUIRE = Duration.ofSeconds(1);
+    private static final Duration MIN_FOR_ACQUIRE = Duration.ofSeconds(1);
 
     /** The minimum silence timeout of a renewal: a reply can take this long on a busy machine. */
-    private static final Duration LEAST_FOR_RENEWAL = Duration.ofMillis(300);
+    private static final Duration MIN_FOR_RENEWAL = Duration.ofMillis(300);
 
     private RedisTimeouts() {}
 
     /** Returns the silence timeout of an acquire, which leaves time to retry on another connection. */
     public static Duration ofAcquire(Duration waitTime) {
-        return part(waitTime, 2, LEAST_FOR_ACQUIRE);
+        return part(waitTime, 2, MIN_FOR_ACQUIRE);
     }
 
     /** Returns the silence timeout of a renewal. */
     public static Duration ofRenewal(Duration leaseTime) {
-        return part(leaseTime, 3, LEAST_FOR_RENEWAL);
+        return part(leaseTime, 3, MIN_FOR_RENEWAL);
     }
 
     /**
      * Returns how long renewals on several servers wait for the slowest. They start with two thirds of the lease left.
      */
     public static Duration ofRenewals(Duration leaseTime) {
-        return part(leaseTime, 6, LEAST_FOR_RENEWAL);
+        return part(leaseTime, 6, MIN_FOR_RENEWAL);
     }
 
     private static Duration part(Duration whole, int divisor, Duration least) {

@@ -10,8 +10,8 @@ public interface ScriptExecutor {
     /**
      * Runs a script once. The future fails when its reply is lost, though Redis may have run it.
      *
-     * @param trust how long a connection may be unresponsive before later commands use a new one
+     * @param silenceTimeout how long a connection may be unresponsive before later commands use a new one
      * @param arguments called right before the script is sent
      */
-    <T> CompletableFuture<T> eval(Duration trust, Script script, String[] keys, Supplier<String[]> arguments);
+    <T> CompletableFuture<T> eval(Duration silenceTimeout, Script script, String[] keys, Supplier<String[]> arguments);
 }

@@ -24,13 +24,13 @@ final class Sentinel {
     record View(long epoch, List<InetSocketAddress> primaries) {}
 
     /** The backoff after a failure, because Lettuce logs every failed attempt. */
-    private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
+    private static final Duration FAILURE_BACKOFF = Duration.ofSeconds(10);
 
     private final Supplier<CompletableFuture<StatefulRedisSentinelConnection<String, String>>> connector;
     private final @Nullable String primary;
     private @Nullable CompletableFuture<StatefulRedisSentinelConnection<String, String>> connection;
     private CompletableFuture<View> asked = new CompletableFuture<>();
-    private long failedNanos = System.nanoTime() - AFTER_FAILURE.toNanos();
+    private long failedNanos = System.nanoTime() - FAILURE_BACKOFF.toNanos();
 
     /**
      * Does not connect yet.
@@ -58,7 +58,7 @@ final class Sentinel {
             open = null;
         }
         if (open == null) {
-            if (!isLast && System.nanoTime() - failedNanos < AFTER_FAILURE.toNanos()) {
+            if (!isLast && System.nanoTime() - failedNanos < FAILURE_BACKOFF.toNanos()) {
                 return CompletableFuture.completedFuture(null);
             }
             open = connector.get();

@@ -16,11 +16,11 @@ import java.util.function.Supplier;
 final class ClusterCall<T> {
 
     /** A slot migrates to a single server, so more redirects than this indicate a loop. */
-    private static final int MOST_REDIRECTS = 5;
+    private static final int MAX_REDIRECTS = 5;
 
     private final ClusterTopology topology;
     private final Function<RedisURI, SharedConnection> connections;
-    private final Duration trust;
+    private final Duration silenceTimeout;
     private final Script script;
     private final String[] keys;
     private final Supplier<String[]> arguments;
@@ -30,13 +30,13 @@ final class ClusterCall<T> {
     ClusterCall(
             ClusterTopology topology,
             Function<RedisURI, SharedConnection> connections,
-            Duration trust,
+            Duration silenceTimeout,
             Script script,
             String[] keys,
             Supplier<String[]> arguments) {
         this.topology = topology;
         this.connections = connections;
-        this.trust = trust;
+        this.silenceTimeout = silenceTimeout;
         this.script = script;
         this.keys = keys;
         this.arguments = arguments;
@@ -51,7 +51,7 @@ final class ClusterCall<T> {
     }
 
     private CompletableFuture<T> send(RedisURI server) {
-        return followed(server, connections.apply(server).eval(trust, script, keys, arguments));
+        return followed(server, connections.apply(server).eval(silenceTimeout, script, keys, arguments));
     }
 
     private CompletableFuture<T> followed(RedisURI server, CompletableFuture<T> reply) {
@@ -66,13 +66,13 @@ final class ClusterCall<T> {
     /** A server that redirects a script has not run it. */
     private CompletableFuture<T> follow(RedisURI server, Throwable error) {
         Redirect redirect = Redirect.of(error);
-        if (redirect == null || ++redirects > MOST_REDIRECTS) {
+        if (redirect == null || ++redirects > MAX_REDIRECTS) {
             topology.refresh(); // the slot may have got another server
             return CompletableFuture.failedFuture(error);
         }
         RedisURI other = ClusterTopology.sibling(server, redirect.host(), redirect.port());
         if (redirect.isAsk()) {
-            return followed(other, connections.apply(other).evalAsking(trust, script, keys, arguments));
+            return followed(other, connections.apply(other).evalAsking(silenceTimeout, script, keys, arguments));
         }
         CompletableFuture<T> reply = send(other);
         topology.moved(slot, other); // not earlier: later commands must not overtake this one

@@ -37,8 +37,8 @@ public final class StoredLock {
 
     /** Returns the kind and holder info of a claim in format 1. */
     public static String info(LockClaim claim) {
-        String[] who = claim.info().encoded().split("&", 3);
-        return new Place(claim.mode(), claim.permits()).kind() + ' ' + String.join("& ", who);
+        String[] holderInfo = claim.info().encoded().split("&", 3);
+        return new Place(claim.mode(), claim.permits()).kind() + ' ' + String.join("& ", holderInfo);
     }
 
     /** @param reply the reply of the inspect script: the holders, then each waiter and its arrival time */
@@ -91,14 +91,14 @@ public final class StoredLock {
                     Long.parseLong(field[1]),
                     mode(field[5]),
                     time(field[3]),
-                    who(field[5])));
+                    holderInfo(field[5])));
         }
     }
 
     /** @param claim holder, inbox, claim time, lock-delay, wait time, number of tokens, holder info */
     private static LockInfo.Waiter waiter(String claim, String arrival) {
         String[] field = claim.split(" ", 7);
-        return new LockInfo.Waiter(FieldCodec.decode(field[0]), mode(field[6]), time(arrival), who(field[6]));
+        return new LockInfo.Waiter(FieldCodec.decode(field[0]), mode(field[6]), time(arrival), holderInfo(field[6]));
     }
 
     private static LockMode mode(String info) {
@@ -108,7 +108,7 @@ public final class StoredLock {
                 : Place.ofKind(word[0]).mode();
     }
 
-    private static @Nullable HolderInfo who(String info) {
+    private static @Nullable HolderInfo holderInfo(String info) {
         String[] word = info.split(" ", -1);
         return switch (word.length) {
             case 1 -> HolderInfo.decoded(word[0]);

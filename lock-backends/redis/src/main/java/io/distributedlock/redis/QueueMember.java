@@ -14,12 +14,12 @@ import java.time.Duration;
  * @param info the lock kind and holder info, see {@link StoredLock}
  * @param waits {@code false} for a claim without a wait time, which is never queued
  */
-record StoredClaim(String holder, String terms, int tokens, String info, boolean waits) {
+record QueueMember(String holder, String terms, int tokens, String info, boolean waits) {
 
     /** The provisional lease of a hand-off, within which the new holder must renew. */
     private static final Duration CLAIM_TIME = Duration.ofSeconds(2);
 
-    static StoredClaim of(LockClaim claim, String inbox) {
+    static QueueMember of(LockClaim claim, String inbox) {
         Duration claimTime = claim.leaseTime().compareTo(CLAIM_TIME) < 0 ? claim.leaseTime() : CLAIM_TIME;
         String terms = inbox
                 + ' '
@@ -28,7 +28,7 @@ record StoredClaim(String holder, String terms, int tokens, String info, boolean
                 + FieldCodec.millis(claim.lockDelay())
                 + ' '
                 + FieldCodec.millis(claim.waitTime());
-        return new StoredClaim(
+        return new QueueMember(
                 FieldCodec.encode(claim.holder()),
                 terms,
                 claim.tokens(),

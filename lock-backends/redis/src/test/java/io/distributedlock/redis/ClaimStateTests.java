@@ -8,7 +8,7 @@ import io.distributedlock.spi.LockGrant;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-class QueuedClaimTests {
+class ClaimStateTests {
 
     /** Any values: nanoTime readings may be negative and may overflow, and the store's clock may differ from ours. */
     private final long t0 = Long.MAX_VALUE - 1_000_000_000L;
@@ -16,7 +16,7 @@ class QueuedClaimTests {
     private final long storeMicros = 1_800_000_000_000_000L;
 
     private final LockClaim terms = TestClaims.claim("a", Duration.ofSeconds(30), Duration.ofSeconds(10));
-    private final QueuedClaim claim = new QueuedClaim(terms, "inbox", t0);
+    private final ClaimState claim = new ClaimState(terms, "inbox", t0);
 
     @Test
     void theLeaseOfAHandOffBeginsWithItsGrant() {
@@ -47,7 +47,7 @@ class QueuedClaimTests {
 
     @Test
     void aHandOffThatIsShorterThanTheMinHoldTimeIsNotUsed() {
-        QueuedClaim job = new QueuedClaim(terms.withMinHold(Duration.ofSeconds(30)), "inbox", t0);
+        ClaimState job = new ClaimState(terms.withMinHold(Duration.ofSeconds(30)), "inbox", t0);
         job.sending(at(100));
         job.queued(taken(InQueue.NEW, 1_000));
 
@@ -113,10 +113,10 @@ class QueuedClaimTests {
 
     @Test
     void aClaimLooksOnceMoreAfterThreeQuartersOfItsWaitTime() {
-        assertThat(claim.lookAfter(millis(30_000), at(0))).isEqualTo(Duration.ofMillis(7_500));
-        assertThat(claim.lookAfter(millis(30_000), at(7_400))).isEqualTo(Duration.ofMillis(100));
-        assertThat(claim.lookAfter(millis(30_000), at(7_500))).isEqualTo(Duration.ofSeconds(30));
-        assertThat(claim.lookAfter(millis(200), at(7_000))).isEqualTo(Duration.ofMillis(200));
+        assertThat(claim.retryAfter(millis(30_000), at(0))).isEqualTo(Duration.ofMillis(7_500));
+        assertThat(claim.retryAfter(millis(30_000), at(7_400))).isEqualTo(Duration.ofMillis(100));
+        assertThat(claim.retryAfter(millis(30_000), at(7_500))).isEqualTo(Duration.ofSeconds(30));
+        assertThat(claim.retryAfter(millis(200), at(7_000))).isEqualTo(Duration.ofMillis(200));
     }
 
     @Test
