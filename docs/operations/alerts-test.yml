@@ -18,7 +18,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: shop-1, lock_name: "order:#{#id}", reason: paused}
             exp_annotations:
-              summary: shop-1 lost a lock while it worked under it
+              summary: shop-1 lost a lock that was in use
               description: "Lock order:#{#id}, reason paused. Two holders may have overlapped."
               runbook: docs/operations/runbook.md#locklost
       - eval_time: 20m
@@ -47,7 +47,7 @@ tests:
           - exp_labels: {severity: critical, job: shop, lock_name: "order:#{#id}"}
             exp_annotations:
               summary: "Calls under lock order:#{#id} of shop fail"
-              description: The lock store does not reply or refuses. The calls throw and do not run their methods.
+              description: The lock store is unavailable or rejects requests. The calls throw and do not run their methods.
               runbook: docs/operations/runbook.md#lockcallsfail
       - eval_time: 20m
         alertname: LockCallsFail
@@ -71,7 +71,7 @@ tests:
           - exp_labels: {severity: warning, instance: shop-1}
             exp_annotations:
               summary: shop-1 cannot renew 3 locks
-              description: They are lost when their lease time is over, unless a renewal succeeds before.
+              description: The locks will be lost when their leases expire, unless a renewal succeeds first.
               runbook: docs/operations/runbook.md#lockrenewalsfail
       - eval_time: 12m
         alertname: LockRenewalsFail
@@ -87,8 +87,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, lock_name: transfer, outcome: deadlock}
             exp_annotations:
-              summary: "Calls waited for each other's locks, transfer among them"
-              description: One of them was refused with a LockDeadlockException.
+              summary: "Deadlock on lock transfer"
+              description: Calls waited for each other's locks. One of them failed with a LockDeadlockException.
               runbook: docs/operations/runbook.md#lockdeadlock
       - eval_time: 20m
         alertname: LockDeadlock
@@ -109,7 +109,7 @@ tests:
           - exp_labels: {severity: warning, job: shop, lock_name: stock}
             exp_annotations:
               summary: Calls wait 2s for lock stock on average
-              description: More work needs this lock than can be done one after another.
+              description: The lock is heavily contended. More calls need it than it can serve one at a time.
               runbook: docs/operations/runbook.md#lockwaitslong
 
   - name: the nightly job did not run

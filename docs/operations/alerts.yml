@@ -1,6 +1,6 @@
 # Prometheus alert rules for distributed locks. Each alert has an entry in runbook.md.
 #
-# Prometheus does not count the first event of a counter as an increase. So some rules also look for counters that did not
+# Prometheus does not count the first event of a counter as an increase, so some rules also match counters that did not
 # exist five minutes ago.
 groups:
   - name: distributed-locks
@@ -12,7 +12,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} lost a lock while it worked under it"
+          summary: "{{ $labels.instance }} lost a lock that was in use"
           description: "Lock {{ $labels.lock_name }}, reason {{ $labels.reason }}. Two holders may have overlapped."
           runbook: docs/operations/runbook.md#locklost
 
@@ -26,7 +26,7 @@ groups:
           severity: critical
         annotations:
           summary: "Calls under lock {{ $labels.lock_name }} of {{ $labels.job }} fail"
-          description: "The lock store does not reply or refuses. The calls throw and do not run their methods."
+          description: "The lock store is unavailable or rejects requests. The calls throw and do not run their methods."
           runbook: docs/operations/runbook.md#lockcallsfail
 
       - alert: LockRenewalsFail
@@ -35,7 +35,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} cannot renew {{ $value }} locks"
-          description: "They are lost when their lease time is over, unless a renewal succeeds before."
+          description: "The locks will be lost when their leases expire, unless a renewal succeeds first."
           runbook: docs/operations/runbook.md#lockrenewalsfail
 
       - alert: LockDeadlock
@@ -46,8 +46,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Calls waited for each other's locks, {{ $labels.lock_name }} among them"
-          description: "One of them was refused with a LockDeadlockException."
+          summary: "Deadlock on lock {{ $labels.lock_name }}"
+          description: "Calls waited for each other's locks. One of them failed with a LockDeadlockException."
           runbook: docs/operations/runbook.md#lockdeadlock
 
       - alert: LockWaitsLong
@@ -59,7 +59,7 @@ groups:
           severity: warning
         annotations:
           summary: "Calls wait {{ $value | humanizeDuration }} for lock {{ $labels.lock_name }} on average"
-          description: "More work needs this lock than can be done one after another."
+          description: "The lock is heavily contended. More calls need it than it can serve one at a time."
           runbook: docs/operations/runbook.md#lockwaitslong
 
       - alert: LockJobOverdue

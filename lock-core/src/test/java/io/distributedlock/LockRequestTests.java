@@ -3,8 +3,10 @@ package io.distributedlock;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LockRequestTests {
@@ -46,5 +48,13 @@ class LockRequestTests {
     void templateEscapesControlCharacters() {
         assertThat(LockRequest.of("order:42").template("order:#{\n#id}").template())
                 .isEqualTo("order:#{\\u000A#id}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PT0S, 0s", "PT0.05S, 50ms", "PT0.0005S, 500000ns", "PT-1S, -1s", "P366D, 366d"})
+    void durationsInMessagesAreWrittenAsInProperties(Duration time, String shown) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> LockRequest.of("a").leaseTime(time))
+                .withMessage("The leaseTime of lock 'a' must be between 100ms and 365d, but was " + shown);
     }
 }

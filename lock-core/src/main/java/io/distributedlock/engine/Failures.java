@@ -11,6 +11,7 @@ import io.distributedlock.LockLostException;
 import io.distributedlock.LockNotAcquiredException;
 import io.distributedlock.LockRequest;
 import io.distributedlock.LossReason;
+import io.distributedlock.internal.Durations;
 import io.distributedlock.spi.support.Causes;
 import java.time.Duration;
 import java.util.function.Function;
@@ -30,23 +31,23 @@ final class Failures {
 
     LockNotAcquiredException notAcquired(String name, Duration waited, Duration waitTime, String holder) {
         String time = waitTime.isZero()
-                ? "at once, as its waitTime of 0 asks"
-                : "within the waitTime of %s (waited %d ms)".formatted(waitTime, waited.toMillis());
+                ? "waitTime=0"
+                : "waitTime=%s, waited %s".formatted(Durations.format(waitTime), Durations.approximately(waited));
         return new LockNotAcquiredException(
-                name, "Lock '%s' was not acquired %s: %s".formatted(name, time, holder), waited);
+                name, "Could not acquire lock '%s' (%s): %s".formatted(name, time, holder), waited);
     }
 
     static String heldBy(@Nullable LockInfo lock) {
         if (lock == null) {
-            return "another holder has it";
+            return "held by another caller";
         }
         if (lock.holders().isEmpty()) {
-            return "other claims came first, though it has no holder at this moment";
+            return "no holder at the moment, but other waiters came first";
         }
         LockInfo.Holder holder = lock.holders().get(0);
-        return "it is held by %s since %s with fencing token %d"
+        return "held by %s since %s with fencing token %d"
                 .formatted(
-                        holder.info() == null ? "an unnamed holder" : holder.info(),
+                        holder.info() == null ? "an unknown holder" : holder.info(),
                         holder.since() == null ? "an unknown time" : holder.since(),
                         holder.fencingToken());
     }
@@ -68,19 +69,19 @@ final class Failures {
     LockDeadlockException deadlock(String name, String cycle) {
         return new LockDeadlockException(
                 name,
-                "Lock '%s' was not acquired, because these calls would wait for each other for ever: %s. Take the locks in the same order everywhere, or together by acquireAll()"
+                "Could not acquire lock '%s' because of a deadlock: %s. Acquire the locks in the same order everywhere, or together with acquireAll()"
                         .formatted(name, cycle));
     }
 
     LockBackendException shuttingDown(String name) {
         return new LockBackendException(
-                name, "Lock '%s' was not acquired: this LockManager is shut down".formatted(name), null);
+                name, "Could not acquire lock '%s': this LockManager is shut down".formatted(name), null);
     }
 
     static LockBackendException tooManyWaiting(String name, int limit) {
         return new LockBackendException(
                 name,
-                "Lock '%s' was not acquired: this instance has reached its limit of %d waiting calls. Check that the store replies, start fewer calls at a time, or raise lock.limits.max-waiting-calls (LockEngineBuilder.maxWaitingCalls)"
+                "Could not acquire lock '%s': this instance has reached its limit of %d waiting calls. Check that the store replies, start fewer calls at a time, or raise lock.limits.max-waiting-calls (LockEngineBuilder.maxWaitingCalls)"
                         .formatted(name, limit),
                 null);
     }
@@ -94,14 +95,14 @@ final class Failures {
     LockBackendException groupTooSlow(String name, int acquired, int count, Duration waitTime) {
         return new LockBackendException(
                 name,
-                "Lock '%s' was not acquired: %s granted only %d of the call's %d locks within the waitTime of %d ms and %d ms more. Raise the waitTime, or request fewer locks in one call"
+                "Could not acquire lock '%s': %s granted only %d of the call's %d locks within the waitTime of %s plus the reply timeout of %s. Raise the waitTime, or request fewer locks in one call"
                         .formatted(
                                 name,
                                 backend,
                                 acquired,
                                 count,
-                                waitTime.toMillis(),
-                                StartupCheck.REPLY_TIME.toMillis()),
+                                Durations.format(waitTime),
+                                Durations.format(StartupCheck.REPLY_TIME)),
                 null);
     }
 
@@ -120,7 +121,7 @@ final class Failures {
 
     static IllegalStateException wouldWaitForItself(String name) {
         return new IllegalStateException(
-                "This call holds lock '%s' as a shared one, and would wait for itself if it now asked for it alone; ask for the exclusive lock first, or close the shared lease before"
+                "Cannot upgrade lock '%s' from shared to exclusive: this call would wait for itself. Acquire the exclusive lock first, or close the shared lease"
                         .formatted(name));
     }
 
@@ -130,9 +131,9 @@ final class Failures {
                 "The time to extend lock '%s' by must be more than zero and at most %s, but was %s; %s"
                         .formatted(
                                 name,
-                                LockRequest.MAX_DURATION,
-                                time,
-                                tooLong ? "extend it again when that is over" : "to end the hold, close the lease"));
+                                Durations.format(LockRequest.MAX_DURATION),
+                                Durations.format(time),
+                                tooLong ? "extend it again before that time expires" : "to release the lock, close the lease"));
     }
 
     static void checkNote(String name, String text) {
@@ -144,14 +145,14 @@ final class Failures {
         }
         if (!UTF_8.newEncoder().canEncode(text)) {
             throw new IllegalArgumentException(
-                    "A note of lock '%s' must be text, but has half of a surrogate pair; encode binary data, for instance by Base64"
+                    "A note of lock '%s' must be valid Unicode, but has an unpaired surrogate; encode binary data, for example as Base64"
                             .formatted(name));
         }
     }
 
     static IllegalStateException sharedNote(String name) {
         return new IllegalStateException(
-                "Holders that share lock '%s' cannot leave a note: one would overwrite the other's; take the lock alone for it"
+                "Cannot leave a note on shared lock '%s': its holders would overwrite each other's notes; acquire the lock exclusively"
                         .formatted(name));
     }
 }

@@ -1,5 +1,6 @@
 package io.distributedlock.engine;
 
+import io.distributedlock.internal.Durations;
 import java.time.Duration;
 
 /**
@@ -22,7 +23,8 @@ record HandOffLimits(int times, Duration time) {
         }
         if (time.isNegative() || time.compareTo(MAX_TIME) > 0) {
             throw new IllegalArgumentException(
-                    "localHandOffTime must be between 0 and %s, but was %s".formatted(MAX_TIME, time));
+                    "localHandOffTime must be between 0 and %s, but was %s"
+                            .formatted(Durations.format(MAX_TIME), Durations.format(time)));
         }
     }
 }

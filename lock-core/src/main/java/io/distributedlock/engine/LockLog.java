@@ -35,7 +35,7 @@ final class LockLog implements LockListener {
     @Override
     public void waiting(LockRequest request, @Nullable LockInfo lock) {
         Duration wait = Objects.requireNonNull(request.waitTime());
-        String reason = lock == null ? "the store has not said yet who has it" : Failures.heldBy(lock);
+        String reason = lock == null ? "holder not known yet" : Failures.heldBy(lock);
         log.debug("Waiting for lock '{}', for {} ms at most: {}", request.name(), wait.toMillis(), reason);
     }
 

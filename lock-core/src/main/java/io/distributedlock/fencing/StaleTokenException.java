@@ -22,7 +22,7 @@ public final class StaleTokenException extends LockException {
     public StaleTokenException(String resource, FencingToken token) {
         super(
                 token.lock(),
-                "A later holder of lock '%2$s' than the one with fencing token %3$d has entered resource '%1$s': roll back, this work is out of date"
+                "Stale fencing token %3$d for lock '%2$s': resource '%1$s' has seen a later holder. Roll back; acquire the lock again to retry"
                         .formatted(resource, token.lock(), token.number()),
                 null);
         this.resource = resource;

@@ -120,12 +120,12 @@ class ExtensionTests extends EngineFixture {
                 assertThatThrownBy(() -> lease.extend(none))
                         .isInstanceOf(IllegalArgumentException.class)
                         .hasMessage(
-                                "The time to extend lock 'order:42' by must be more than zero and at most PT8760H, but was "
-                                        + none + "; to end the hold, close the lease");
+                                "The time to extend lock 'order:42' by must be more than zero and at most 365d, but was "
+                                        + none.toSeconds() + "s; to release the lock, close the lease");
             }
             assertThatThrownBy(() -> lease.extend(ofDays(366)))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageEndingWith("at most PT8760H, but was PT8784H; extend it again when that is over");
+                    .hasMessageEndingWith("at most 365d, but was 366d; extend it again before that time expires");
             lease.extend(ofDays(365));
         }
     }

@@ -172,7 +172,7 @@ class LockCallTests extends EngineFixture {
                 .havingCause()
                 .isInstanceOf(LockNotAcquiredException.class)
                 .withMessageContaining("'b'")
-                .withMessageContaining("PT3S");
+                .withMessageContaining("waitTime=3s");
         assertThat(store.inspect("a").join().holders()).isEmpty();
         taken.close();
     }

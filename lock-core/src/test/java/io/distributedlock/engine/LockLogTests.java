@@ -61,7 +61,7 @@ class LockLogTests extends EngineFixture {
         assertThat(lines())
                 .singleElement()
                 .satisfies(line -> assertThat(line)
-                        .startsWith("Waiting for lock 'order:42', for 3000 ms at most: it is held by application (")
+                        .startsWith("Waiting for lock 'order:42', for 3000 ms at most: held by application (")
                         .contains(" since 20")
                         .endsWith("with fencing token " + lease.fencingToken()));
         lease.close();
@@ -77,7 +77,7 @@ class LockLogTests extends EngineFixture {
 
         assertThat(lines())
                 .containsExactly(
-                        "Waiting for lock 'order:42', for 3000 ms at most: the store has not said yet who has it");
+                        "Waiting for lock 'order:42', for 3000 ms at most: holder not known yet");
         waiting.cancel(true);
         backend.line = Line.UP;
     }
@@ -92,7 +92,7 @@ class LockLogTests extends EngineFixture {
             assertThat(lines())
                     .singleElement()
                     .satisfies(line -> assertThat(line)
-                            .startsWith("Did not acquire lock 'order:42' after 0 ms: it is held by application (")
+                            .startsWith("Did not acquire lock 'order:42' after 0 ms: held by application (")
                             .endsWith("with fencing token " + lease.fencingToken()));
         }
     }

@@ -70,7 +70,7 @@ class NoteTests extends EngineFixture {
             assertThat(lease.note()).contains("page 7");
             assertThatThrownBy(() -> lease.leaveNote("page 8"))
                     .isInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining("take the lock alone");
+                    .hasMessageContaining("acquire the lock exclusively");
         }
     }
 

@@ -55,7 +55,7 @@ class SeveralLocksTests extends EngineFixture {
                     .succeedsWithin(ofSeconds(10))
                     .asInstanceOf(InstanceOfAssertFactories.throwable(LockNotAcquiredException.class))
                     .hasMessageContaining("'b'")
-                    .hasMessageContaining("waitTime of PT2S")
+                    .hasMessageContaining("waitTime=2s")
                     .hasMessageContaining("fencing token " + lease.fencingToken());
         }
     }

@@ -30,7 +30,7 @@ class WaitingTests extends EngineFixture {
             assertThatThrownBy(waiting::join)
                     .hasCauseInstanceOf(LockNotAcquiredException.class)
                     .hasMessageContaining("order:42")
-                    .hasMessageContaining("PT3S")
+                    .hasMessageContaining("waitTime=3s")
                     .hasMessageContaining("fencing token " + lease.fencingToken());
         }
     }

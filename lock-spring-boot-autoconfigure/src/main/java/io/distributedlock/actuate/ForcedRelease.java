@@ -48,8 +48,8 @@ public final class ForcedRelease {
             // The next holder's token already fences off the former holder.
         } catch (RuntimeException e) {
             log.warn(
-                    "Lock '{}' was taken from its holder, but the fence '{}' could not be entered: it rejects that holder"
-                            + " only after the next one has entered",
+                    "Could not enter the fence after force-releasing lock '{}' (resource '{}'). The former holder is"
+                            + " fenced off only once the next holder has entered",
                     token.lock(),
                     resource,
                     e);

@@ -309,7 +309,7 @@ class CorrectnessTests {
             assertThatIllegalStateException()
                     .isThrownBy(() -> outer.execute(status -> stock.take()))
                     .withMessageContaining("the method was not run")
-                    .withMessageContaining("its transaction began before it had lock 'stock'")
+                    .withMessageContaining("its transaction began before it acquired lock 'stock'")
                     .withMessageContaining("REQUIRES_NEW");
             assertThat(sold(context)).isEmpty();
             assertThat(outer.<String>execute(status -> stock.takeInANewTransaction()))
@@ -323,7 +323,7 @@ class CorrectnessTests {
             TransactionTemplate outer = context.getBean(TransactionTemplate.class);
             assertThatIllegalStateException()
                     .isThrownBy(() -> outer.execute(status -> stock.takeInANestedTransaction()))
-                    .withMessageContaining("its transaction began before it had lock 'stock'");
+                    .withMessageContaining("its transaction began before it acquired lock 'stock'");
             assertThat(stock.takeInANestedTransaction()).isEqualTo("taken");
         });
     }

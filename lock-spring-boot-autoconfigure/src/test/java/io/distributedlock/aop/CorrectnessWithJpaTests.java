@@ -155,7 +155,7 @@ class CorrectnessWithJpaTests {
                         CompletableFuture.runAsync(() -> stock.sell(1)).join();
                         return stock.sell(1);
                     }))
-                    .withMessageContaining("its transaction began before it had lock 'stock:1'");
+                    .withMessageContaining("its transaction began before it acquired lock 'stock:1'");
             assertThat(quantity(context)).isEqualTo(9);
 
             outer.executeWithoutResult(status -> {

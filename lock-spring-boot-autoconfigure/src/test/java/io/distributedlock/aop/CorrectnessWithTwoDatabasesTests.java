@@ -165,7 +165,7 @@ class CorrectnessWithTwoDatabasesTests {
                         .isThrownBy(() -> transaction(context, "shopTransactions")
                                 .executeWithoutResult(
                                         status -> context.getBean(Archive.class).archive()))
-                        .withMessageContaining("its transaction began before it had lock 'stock'"));
+                        .withMessageContaining("its transaction began before it acquired lock 'stock'"));
     }
 
     @Test

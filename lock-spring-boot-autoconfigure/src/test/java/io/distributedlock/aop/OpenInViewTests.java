@@ -27,7 +27,7 @@ import org.springframework.transaction.annotation.Transactional;
 class OpenInViewTests {
 
     private static final String WARNING =
-            "JPA does not read entities again that the same web request has loaded before";
+            "JPA does not reload entities that the same web request has already loaded";
 
     static class Correct {
         @Transactional

@@ -63,7 +63,7 @@ class ConnectionFailureTests {
                     .asString()
                     .endsWith(remedy);
             assertThat(output.getOut().lines())
-                    .anyMatch(line -> line.contains("cannot keep locks yet") && line.endsWith(remedy));
+                    .anyMatch(line -> line.contains("acquiring locks fails") && line.endsWith(remedy));
         });
     }
 

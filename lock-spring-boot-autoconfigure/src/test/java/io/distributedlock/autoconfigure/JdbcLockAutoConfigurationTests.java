@@ -153,7 +153,7 @@ class JdbcLockAutoConfigurationTests {
         application.withPropertyValues("lock.jdbc.initialize-schema=never").run(context -> {
             assertThat(context).hasNotFailed();
             await().untilAsserted(() -> assertThat(output)
-                    .contains("Locked calls fail until it can: There is no table 'distributed_lock'")
+                    .contains("acquiring locks fails until it recovers: There is no table 'distributed_lock'")
                     .contains("io/distributedlock/jdbc/schema-h2.sql")
                     .contains("lock.jdbc.initialize-schema=always"));
         });
@@ -208,7 +208,7 @@ class JdbcLockAutoConfigurationTests {
                 .withBean("opaque", DataSource.class, () -> new Opaque(new SimpleDriverDataSource()))
                 .run(context -> assertThat(context)
                         .getFailure()
-                        .hasStackTraceContaining("the bean 'opaque' (Opaque) does not say where its database is")
+                        .hasStackTraceContaining("the bean 'opaque' (Opaque) does not expose the address of its database")
                         .hasStackTraceContaining("@LockClient"));
     }
 

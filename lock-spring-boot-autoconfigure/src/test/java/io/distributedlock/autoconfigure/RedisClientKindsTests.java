@@ -49,7 +49,7 @@ class RedisClientKindsTests {
                 .withPropertyValues("spring.data.redis.masterreplica.nodes=a.invalid:1,b.invalid:2")
                 .run(context -> assertRefused(
                         context,
-                        "The bean 'redisConnectionFactory' (LettuceConnectionFactory) does not say which Redis"));
+                        "The bean 'redisConnectionFactory' (LettuceConnectionFactory) does not expose which Redis"));
         application
                 .withBean(
                         LettuceConnectionFactory.class,
@@ -62,7 +62,7 @@ class RedisClientKindsTests {
         application
                 .withBean("client", RedisClient.class, () -> RedisClient.create())
                 .withClassLoader(new FilteredClassLoader("org.springframework.data"))
-                .run(context -> assertRefused(context, "The bean 'client' (RedisClient) does not say which Redis"));
+                .run(context -> assertRefused(context, "The bean 'client' (RedisClient) does not expose which Redis"));
     }
 
     @Test
@@ -82,7 +82,7 @@ class RedisClientKindsTests {
                                 JedisClientConfiguration.builder()
                                         .customizeClientConfig(config -> {})
                                         .build()))
-                .run(context -> assertRefused(context, "has settings made by code"));
+                .run(context -> assertRefused(context, "has a customizer"));
     }
 
     @Test

@@ -54,7 +54,7 @@ class RedisQuorumLockAutoConfigurationTests {
                 "| there are 0",
                 "redis://:secret@a | there are 1: [redis://a:6379]",
                 "redis://a,redis://b,redis://c,redis://d | there are 4",
-                "redis://a,redis://b,redis://a:6379/1 | must be a server of its own",
+                "redis://a,redis://b,redis://a:6379/1 | must be a separate server",
                 "redis://a,redis://b,redis-sentinel://c#main | without Sentinels",
                 "redis://a,redis://b,redis://:sec#ret@c | lock.redis.quorum.urls is not a Redis URI"
             })
@@ -76,7 +76,7 @@ class RedisQuorumLockAutoConfigurationTests {
                 .run(context -> assertThat(context)
                         .getFailure()
                         .rootCause()
-                        .hasMessageContaining("lock.lock-delay is PT16S")
-                        .hasMessageContaining("lock.redis.quorum.max-lease-time (PT30S)"));
+                        .hasMessageContaining("lock.lock-delay=16s")
+                        .hasMessageContaining("lock.redis.quorum.max-lease-time (30s)"));
     }
 }

@@ -92,7 +92,7 @@ class SuspiciousValueCheckTests {
         assertThat(findings(new PropertiesPropertySourceLoader(), line))
                 .singleElement()
                 .asString()
-                .startsWith(read + " has quotes")
+                .startsWith(read + " contains quotes")
                 .endsWith("write " + read.substring(0, read.indexOf('=') + 1) + write)
                 .doesNotContain("secret");
     }
@@ -101,8 +101,8 @@ class SuspiciousValueCheckTests {
     void quotesAroundAListAreFoundAtItsEnds() {
         assertThat(findings(new PropertiesPropertySourceLoader(), "lock.election.roles=\"billing,audit,cleaning\""))
                 .satisfiesExactly(
-                        first -> assertThat(first).contains("=\"billing has"),
-                        last -> assertThat(last).contains("=cleaning\" has"));
+                        first -> assertThat(first).contains("=\"billing contains"),
+                        last -> assertThat(last).contains("=cleaning\" contains"));
     }
 
     @ParameterizedTest
@@ -145,6 +145,6 @@ class SuspiciousValueCheckTests {
                     assertThat(health.getStatus()).isEqualTo(Status.UP);
                     assertThat(health.getDetails().get("findings")).asString().contains("write lock.namespace=shop");
                 });
-        assertThat(output).containsOnlyOnce("lock.namespace=\"shop\" has quotes");
+        assertThat(output).containsOnlyOnce("lock.namespace=\"shop\" contains quotes");
     }
 }

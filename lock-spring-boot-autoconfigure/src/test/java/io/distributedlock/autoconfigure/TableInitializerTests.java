@@ -58,7 +58,7 @@ class TableInitializerTests {
                 .withPropertyValues("spring.datasource.url=jdbc:h2:mem:")
                 .run(context -> assertThat(context)
                         .getFailure()
-                        .hasStackTraceContaining("each connection gets a database of its own")
+                        .hasStackTraceContaining("each connection gets a separate database")
                         .hasStackTraceContaining("jdbc:h2:mem:shop"));
     }
 
@@ -76,7 +76,7 @@ class TableInitializerTests {
         shop.run(context -> assertThat(context)
                 .getFailure()
                 .hasStackTraceContaining(
-                        "Table 'distributed_lock' could not be created, as lock.jdbc.initialize-schema=always asks:"
+                        "Could not create table 'distributed_lock' (lock.jdbc.initialize-schema=always):"
                                 + " Not enough rights")
                 .hasStackTraceContaining("io/distributedlock/jdbc/schema-*.sql")
                 .hasStackTraceContaining("set lock.jdbc.initialize-schema=never"));

@@ -49,7 +49,7 @@ class UnreachableStoreHealthTests {
     @Test
     void healthNamesTheAddressesOfAMissingRedisQuorum() {
         assertDown(
-                "Locks need 2 of the 3 Redis nodes",
+                "No quorum: 2 of 3 Redis nodes are required",
                 "lock.backend=redis-quorum",
                 "lock.redis.quorum.urls=redis://%1$s,redis://%1$s1,redis://%1$s2".formatted(ADDRESS));
     }

@@ -68,7 +68,7 @@ final class DeploymentCheck {
                     .ifPresent(finding -> findings.add(finding + ". This assumes MongoDB's defaults for the shards"));
         } else {
             findings.add("MongoDB runs as a single server, which cannot notify clients, so calls wait up to 400 ms"
-                    + " longer for a lock. Make it a replica set, if only of one member");
+                    + " longer for a lock. Run it as a replica set; one member is enough");
         }
         return findings;
     }

@@ -1,5 +1,6 @@
 package io.distributedlock.zookeeper;
 
+import io.distributedlock.internal.Durations;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.support.Alarms;
 import java.io.IOException;
@@ -64,14 +65,14 @@ record Session(
             return size.add(connection.sessionId(), node);
         }
         return new IOException(
-                ("Lock '%s' has a lock-delay of %s, but ZooKeeper at %s ends a session after %s of silence, which"
-                                + " leaves at most %s; shorten the delay, or lengthen the session, which the server's"
-                                + " maxSessionTimeout bounds")
+                ("Lock '%s' has a lock-delay of %s, but ZooKeeper at %s has a session timeout of %s, which"
+                                + " leaves at most %s; shorten the delay, or raise the timeout, which the server's"
+                                + " maxSessionTimeout limits")
                         .formatted(
                                 claim.name(),
-                                claim.lockDelay(),
+                                Durations.format(claim.lockDelay()),
                                 connection.address(),
-                                connection.sessionTimeout(),
-                                longest));
+                                Durations.format(connection.sessionTimeout()),
+                                Durations.format(longest)));
     }
 }

@@ -1,5 +1,6 @@
 package io.distributedlock.zookeeper;
 
+import io.distributedlock.internal.Durations;
 import io.distributedlock.spi.BackendStatus;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.support.Alarms;
@@ -79,15 +80,15 @@ final class ZooKeeperHealthCheck {
         List<String> findings = new ArrayList<>();
         Duration requested = connection.requestedSessionTimeout();
         if (requested != null && !requested.equals(negotiated)) {
-            findings.add("A session timeout of %s was asked for, but the server gave %s; change it or the server's %s"
+            findings.add("A session timeout of %s was requested, but the server granted %s; change it or the server's %s"
                     .formatted(
-                            requested,
-                            negotiated,
+                            Durations.format(requested),
+                            Durations.format(negotiated),
                             requested.compareTo(negotiated) > 0 ? "maxSessionTimeout" : "minSessionTimeout"));
         }
         if (negotiated.compareTo(SHORT_SESSION) < 0) {
-            findings.add("A session timeout of %s is short: a pause of %s loses all locks; ask for %s or more"
-                    .formatted(negotiated, SessionProof.worth(negotiated), SHORT_SESSION));
+            findings.add("A session timeout of %s is short: a pause of %s loses all locks; use %s or more"
+                    .formatted(Durations.format(negotiated), Durations.approximately(SessionProof.worth(negotiated)), Durations.format(SHORT_SESSION)));
         }
         return findings;
     }

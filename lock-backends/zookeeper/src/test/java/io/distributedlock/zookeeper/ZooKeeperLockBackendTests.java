@@ -234,12 +234,12 @@ class ZooKeeperLockBackendTests {
                 ZooKeeperLockBackend lazy = withSession(Duration.ofMinutes(10))) {
             assertThat(get(hasty.check()).findings())
                     .hasSize(2)
-                    .anyMatch(finding -> finding.contains("PT1S") && finding.contains("minSessionTimeout"))
-                    .anyMatch(finding -> finding.contains("PT2S is short"));
+                    .anyMatch(finding -> finding.contains("of 1s") && finding.contains("minSessionTimeout"))
+                    .anyMatch(finding -> finding.contains("of 2s is short"));
             assertThat(get(lazy.check()).findings())
                     .singleElement()
                     .asString()
-                    .contains("PT10M", "PT20S", "maxSessionTimeout");
+                    .contains("of 10m ", "granted 20s", "maxSessionTimeout");
         }
     }
 

@@ -186,7 +186,7 @@ class ZooKeeperLockDelayTests {
         assertThatThrownBy(() -> get(one.acquire(claim)))
                 .cause()
                 .isInstanceOf(IOException.class)
-                .hasMessageContainingAll("'a'", "PT1M", "PT4S", "at most PT3S", "maxSessionTimeout");
+                .hasMessageContainingAll("'a'", "of 1m,", "of 4s", "at most 3s", "maxSessionTimeout");
 
         assertThat(server.children("/locks/shop/a")).isEmpty();
         assertThat(release(one, claim)).isFalse();

@@ -1,5 +1,6 @@
 package io.distributedlock.spi.queue;
 
+import io.distributedlock.internal.Durations;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
 import io.distributedlock.spi.Renewal;
@@ -55,7 +56,8 @@ final class QueueRenewals {
             Alarm late = backend.alarms().set(RENEWED_WITHIN.toNanos(), () -> replies.complete(null));
             replies.thenRun(late::cancel);
         });
-        Renewal unknown = new Renewal.Unknown(new TimeoutException("No reply within " + RENEWED_WITHIN));
+        Renewal unknown =
+                new Renewal.Unknown(new TimeoutException("No reply within " + Durations.format(RENEWED_WITHIN)));
         return replies.thenApply(
                 all -> renewals.stream().map(renewal -> renewal.getNow(unknown)).toList());
     }

@@ -42,7 +42,7 @@ final class CorrectnessValidator {
         }
         if (!lock.condition().isEmpty()) {
             throw invalid(
-                    "guarantee = CORRECTNESS holds for every call, and condition = \"%s\" lets some run without the lock"
+                    "guarantee = CORRECTNESS covers every call, and condition = \"%s\" lets some run without the lock"
                             .formatted(lock.condition()),
                     "Lock a method that is called only when the condition holds");
         }

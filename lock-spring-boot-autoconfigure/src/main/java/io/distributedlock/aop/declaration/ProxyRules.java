@@ -20,7 +20,7 @@ public final class ProxyRules {
         }
         boolean packagePrivate = !Modifier.isPublic(modifiers) && !Modifier.isProtected(modifiers);
         return packagePrivate && !haveSamePackage(method.getDeclaringClass(), userClass)
-                ? "package-private in another package than " + userClass.getName()
+                ? "package-private in a different package from " + userClass.getName()
                 : null;
     }
 

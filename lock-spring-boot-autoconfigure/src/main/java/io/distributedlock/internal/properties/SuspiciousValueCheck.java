@@ -78,10 +78,10 @@ public final class SuspiciousValueCheck {
         }
         String read = escaped(HIDDEN, shown(key, value));
         String write = escaped(decoded(value).equals(value) ? HIDDEN : NOT_ASCII, shown(key, intended));
-        String comment = COMMENT.matcher(value).find() ? " A comment needs a line of its own." : "";
-        findings.add(("%1$s=%2$s has quotes, spaces or other characters that count, although they may not be meant.%4$s"
-                        + " Instances that read %3$s may hold the same locks at the same time. To change it, stop all"
-                        + " instances and write %1$s=%3$s")
+        String comment = COMMENT.matcher(value).find() ? " Put comments on a separate line." : "";
+        findings.add(("%1$s=%2$s contains quotes, spaces or invisible characters, which are part of the value.%4$s"
+                        + " Instances configured with %3$s may not share locks with this one. To change the value,"
+                        + " stop all instances and write %1$s=%3$s")
                 .formatted(key, read, write, comment));
     }
 

@@ -269,7 +269,7 @@ class InvalidLockTests {
                 Arguments.of(PlainHash.class, "did you mean '#{#id}'?"),
                 Arguments.of(NoUnit.class, "its waitTime is invalid: '5' has no unit; write '5s'"),
                 Arguments.of(Negative.class, "its leaseTime is invalid: '-1s' is negative"),
-                Arguments.of(ShortLease.class, "leaseTime of lock 'a' must be between PT0.1S"),
+                Arguments.of(ShortLease.class, "leaseTime of lock 'a' must be between 100ms"),
                 Arguments.of(MissingTime.class, "missing"),
                 Arguments.of(SkipsPrimitive.class, "a skipped call returns null, which 'int' cannot be"),
                 Arguments.of(NoFallback.class, "needs a fallback method"),

@@ -49,7 +49,7 @@ final class Ballot {
             if (reply != null) {
                 replies.add(reply);
             } else {
-                failures.add(Causes.unwrap(failure == null ? new RedisException("A node replied nothing") : failure));
+                failures.add(Causes.unwrap(failure == null ? new RedisException("A node sent an empty reply") : failure));
             }
             votes = new Votes(majority, List.copyOf(replies));
             failed = failures.size();
@@ -71,7 +71,7 @@ final class Ballot {
 
     private synchronized RedisException noMajority() {
         return new RedisException(
-                "Locks need %d of the %d Redis nodes, but %d take no part: %s"
+                "No quorum: %d of %d Redis nodes are required, %d are unavailable: %s"
                         .formatted(
                                 majority,
                                 nodes,

@@ -1,5 +1,6 @@
 package io.distributedlock.redis.quorum;
 
+import io.distributedlock.internal.Durations;
 import io.distributedlock.redis.internal.connection.RedisTimeouts;
 import io.distributedlock.spi.BackendStatus;
 import io.distributedlock.spi.LockBackend;
@@ -80,14 +81,14 @@ final class QuorumCheck {
         for (Report report : reports) {
             String node = report.node().description();
             if (report.status() == null) {
-                findings.add("%s does not take part: %s".formatted(node, report.problem()));
+                findings.add("%s is unavailable: %s".formatted(node, report.problem()));
                 continue;
             }
             Duration apart = report.clockDifference().minus(clock.orElseThrow()).abs();
             if (apart.compareTo(nodes.tokenWindow().dividedBy(2)) > 0) {
                 findings.add(
                         "the clock of %s differs by %s from those of the other nodes: it will refuse locks; synchronise it"
-                                .formatted(node, apart));
+                                .formatted(node, Durations.approximately(apart)));
             }
             report.status().findings().forEach(finding -> findings.add(node + ": " + finding));
         }

@@ -75,6 +75,6 @@ class BallotTests {
                 .failsWithin(Duration.ZERO)
                 .withThrowableThat()
                 .withMessageContaining(
-                        "Locks need 3 of the 5 Redis nodes, but 3 take no part: node 2 is down; node 3 is down");
+                        "No quorum: 3 of 5 Redis nodes are required, 3 are unavailable: node 2 is down; node 3 is down");
     }
 }

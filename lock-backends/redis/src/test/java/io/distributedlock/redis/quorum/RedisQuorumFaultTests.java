@@ -93,7 +93,7 @@ class RedisQuorumFaultTests extends ClosingTests {
         held(two::acquire, claim("a", LONGEST_LEASE, Duration.ZERO));
         assertThat(one.check().join().findings())
                 .hasSize(2)
-                .allMatch(finding -> finding.contains("does not take part"));
+                .allMatch(finding -> finding.contains("is unavailable"));
     }
 
     @Test
@@ -105,7 +105,7 @@ class RedisQuorumFaultTests extends ClosingTests {
         assertThat(one.acquire(claim("b", LONGEST_LEASE, Duration.ZERO)))
                 .failsWithin(PATIENCE)
                 .withThrowableThat()
-                .withMessageContaining("Locks need 3 of the 5 Redis nodes, but 3 take no part");
+                .withMessageContaining("No quorum: 3 of 5 Redis nodes are required, 3 are unavailable");
         assertThat(one.renew(List.of(grant)).join()).hasOnlyElementsOfType(Renewal.Unknown.class);
         proxies.forEach(TcpProxy::mend);
         Retry.untilReply(() -> one.acquire(claim("c", LONGEST_LEASE, LONGEST_LEASE)));
@@ -138,7 +138,7 @@ class RedisQuorumFaultTests extends ClosingTests {
                 .failsWithin(PATIENCE)
                 .withThrowableThat()
                 .withMessageContaining(
-                        "may have been started a short time ago, and have forgotten locks: it takes part in");
+                        "may have restarted recently and lost locks: it can vote in");
     }
 
     @Test

@@ -170,7 +170,7 @@ class RedisQuorumTests extends ClosingTests {
         assertThat(backend.check().join().findings())
                 .singleElement()
                 .asString()
-                .contains("is the same server as", "give each node a server of its own");
+                .contains("is the same server as", "use a separate server for each node");
     }
 
     @Test
@@ -188,6 +188,6 @@ class RedisQuorumTests extends ClosingTests {
                 .isThrownBy(() -> RedisQuorumLockBackend.builder(Stream.of("redis://a", "redis://b", "redis://a")
                         .map(RedisURI::create)
                         .toList()))
-                .withMessageContaining("server of its own");
+                .withMessageContaining("must be a separate server");
     }
 }

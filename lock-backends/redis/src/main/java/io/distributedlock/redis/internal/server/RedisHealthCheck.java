@@ -91,16 +91,16 @@ public final class RedisHealthCheck {
         }
         if (config.getOrDefault("appendonly", "yes").equals("no")) {
             findings.add(
-                    "appendonly is no: a Redis that crashes forgets what is newer than its last snapshot, which are"
-                            + " nearly all locks that are held; set appendonly to yes");
+                    "appendonly is no: a Redis that crashes loses everything since its last snapshot, including"
+                            + " nearly all held locks; set appendonly to yes");
         } else if (config.getOrDefault("appendfsync", "everysec").equals("no")) {
             findings.add(
-                    "appendfsync is no: a machine that crashes forgets the locks of up to 30 s; set it to everysec, or"
+                    "appendfsync is no: a machine that crashes loses the locks of the last 30s; set it to everysec, or"
                             + " to always");
         }
         if (config.getOrDefault(COVERAGE, "no").equals("yes")) {
             findings.add(
-                    "cluster-require-full-coverage is yes: while one server is down without a successor, all others"
+                    "cluster-require-full-coverage is yes: while one server is down and not replaced, all others"
                             + " refuse renewals, and their locks are lost as well; set it to no");
         }
         return findings;

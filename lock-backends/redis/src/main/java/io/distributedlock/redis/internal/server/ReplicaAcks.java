@@ -1,6 +1,7 @@
 package io.distributedlock.redis.internal.server;
 
 import io.distributedlock.LockMode;
+import io.distributedlock.internal.Durations;
 import io.distributedlock.redis.internal.connection.RedisTimeouts;
 import io.distributedlock.redis.internal.connection.SharedConnection;
 import io.distributedlock.spi.LockClaim;
@@ -131,7 +132,7 @@ final class ReplicaAcks implements AutoCloseable {
                                     findings.replicas,
                                     description,
                                     grant.name(),
-                                    RedisTimeouts.ONE_OF_SEVERAL,
+                                    Durations.format(RedisTimeouts.ONE_OF_SEVERAL),
                                     required)));
         } else {
             grant.confirmation.complete(grant.grant);
