@@ -183,7 +183,7 @@ class JdbcLockAutoConfigurationTests {
                 .run(context -> locks(context).acquire(ORDER).close());
     }
 
-    /** Does not say where its database is. */
+    /** Does not expose the address of its database. */
     static class Opaque extends AbstractDataSource {
         private final DataSource database;
 

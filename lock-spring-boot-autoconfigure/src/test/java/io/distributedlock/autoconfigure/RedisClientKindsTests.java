@@ -124,7 +124,7 @@ class RedisClientKindsTests {
 
     /** As of two containers in a test: one for locks, one for other data. */
     @Test
-    void addressesAreNotNeededBesideAClient() {
+    void addressesAreNotNeededWithAClient() {
         application
                 .withPropertyValues("spring.data.redis.host=a.invalid")
                 .withBean("one", RedisConnectionDetails.class, () -> () -> "redis://b.invalid:1")

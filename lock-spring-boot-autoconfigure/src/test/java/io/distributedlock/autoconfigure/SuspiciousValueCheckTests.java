@@ -120,7 +120,7 @@ class SuspiciousValueCheckTests {
                 "lock.namespace=shop\nspring.application.name=\"web\"",
                 "lock.etcd.password=\"secret\""
             })
-    void plainTextIsNotReported(String lines) {
+    void ordinaryValueIsNotReported(String lines) {
         assertThat(findings(new PropertiesPropertySourceLoader(), lines)).isEmpty();
     }
 

@@ -78,7 +78,7 @@ class UnreachableStoreHealthTests {
         "etcd, lock.etcd.endpoints, http://",
         "mongodb, spring.mongodb.uri, mongodb://"
     })
-    void healthNamesTheSettingOfAServerThatSaysNothing(String backend, String key, String scheme) throws IOException {
+    void healthNamesTheSettingOfAnUnresponsiveServer(String backend, String key, String scheme) throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             contextRunner
                     .withPropertyValues(
