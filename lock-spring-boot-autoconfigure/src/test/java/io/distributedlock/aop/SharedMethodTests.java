@@ -12,7 +12,7 @@ import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
 import org.junit.jupiter.api.Test;
 
-/** Methods that run beside each other: readers, and calls that share a number of permits. */
+/** Methods that run concurrently: readers, and calls that share a number of permits. */
 class SharedMethodTests {
 
     static class Catalog {
@@ -43,7 +43,7 @@ class SharedMethodTests {
     }
 
     @Test
-    void readersRunBesideEachOtherAndNotBesideAWriter() {
+    void readersRunConcurrentlyButExcludeAWriter() {
         Locking.application(Catalog.class).run(context -> {
             Catalog catalog = context.getBean(Catalog.class);
             LockManager locks = context.getBean(LockManager.class);
