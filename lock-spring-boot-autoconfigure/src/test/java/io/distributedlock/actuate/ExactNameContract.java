@@ -149,7 +149,7 @@ abstract class ExactNameContract {
         }
     }
 
-    /** Tomcat's servlet API refuses this before the endpoint does. */
+    /** Tomcat's servlet API rejects this before the endpoint does. */
     @Test
     void nameThatIsNotUtf8IsRefused() throws Exception {
         assertThat(send("DELETE", "?name=a%FF").statusCode()).isEqualTo(400);

@@ -138,7 +138,7 @@ class LockTraceTests {
         return span.getAttributes().get(AttributeKey.stringKey(key));
     }
 
-    /** Another instance asks for the lock while the first one has it. */
+    /** Another instance requests the lock while the first one holds it. */
     private static void waitBehind(Lease lease, Instance waiting) {
         CompletableFuture<?> waits = CompletableFuture.runAsync(() -> waiting.inSpan(
                 "waiting request",

@@ -83,7 +83,7 @@ class ReactiveLockExceptionTests {
         }
     }
 
-    /** Past all controller advice. */
+    /** Controller advice does not apply here. */
     @Configuration(proxyBeanMethods = false)
     @EnableWebFlux
     static class Functions {

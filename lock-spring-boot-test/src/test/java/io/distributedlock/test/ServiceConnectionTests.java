@@ -69,7 +69,7 @@ class ServiceConnectionTests {
         static final Unstarted STORE = new Unstarted("quay.io/coreos/etcd:v3.6.0");
     }
 
-    /** As the manual shows it. */
+    /** As shown in the manual. */
     static class Documented {
 
         @ServiceConnection

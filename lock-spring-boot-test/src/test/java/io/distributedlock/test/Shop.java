@@ -4,7 +4,7 @@ import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.OnContention;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 
-/** An application whose methods lock. */
+/** An application with locked methods. */
 @EnableAutoConfiguration
 class Shop {
 

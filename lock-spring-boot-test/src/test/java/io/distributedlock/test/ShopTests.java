@@ -9,7 +9,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Import;
 
-/** As the manual shows it. */
+/** As shown in the manual. */
 @SpringBootTest(classes = Shop.class)
 @Import(TestLocks.class)
 class ShopTests {

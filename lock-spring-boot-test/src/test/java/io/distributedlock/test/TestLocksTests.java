@@ -16,7 +16,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Import;
 import org.springframework.test.util.AopTestUtils;
 
-/** The application asks for Redis, which does not run here. */
+/** The application is configured for Redis, which is not running here. */
 @SpringBootTest(classes = Shop.class, properties = "lock.backend=redis")
 @Import(TestLocks.class)
 class TestLocksTests {
@@ -74,7 +74,7 @@ class TestLocksTests {
     }
 
     @Test
-    void jobRunsAgainWhenItsMinHoldTimeIsOver() {
+    void jobRunsAgainWhenItsMinHoldTimeHasExpired() {
         assertThat(shop.report()).isEqualTo("written");
         assertThat(shop.report()).isNull();
 

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("a claim at a store that cannot wait")
+@DisplayName("a claim on a store without a blocking acquire")
 class AskingBackendTests {
 
     private final VirtualTime time = new VirtualTime();
@@ -79,7 +79,7 @@ class AskingBackendTests {
     }
 
     @Test
-    void asksOnceMoreWhenNewsComeDuringARequest() {
+    void pollsAgainWhenNotifiedDuringARequest() {
         store.acquire(claim);
         store.news("holder");
         assertThat(store.asked).hasSize(1);
@@ -103,7 +103,7 @@ class AskingBackendTests {
     }
 
     @Test
-    void isRemovedWhenItsWaitTimeIsOver() {
+    void isRemovedWhenItsWaitTimeExpires() {
         CompletableFuture<Optional<LockGrant>> waiting = store.acquire(claim);
         store.taken(ofSeconds(60));
         time.advance(ofSeconds(10));
@@ -179,7 +179,7 @@ class AskingBackendTests {
     }
 
     @Test
-    void takesAGrantFromTheNews() {
+    void takesAGrantFromANotification() {
         CompletableFuture<Optional<LockGrant>> waiting = store.acquire(claim);
         store.taken(ofSeconds(60));
         store.newsWithGrant();
@@ -215,7 +215,7 @@ class AskingBackendTests {
     }
 
     @Test
-    void asksWhenNewsMayHaveBeenLost() {
+    void pollsWhenNotificationsMayHaveBeenLost() {
         store.acquire(claim);
         store.taken(ofSeconds(60));
 
@@ -243,7 +243,7 @@ class AskingBackendTests {
     }
 
     @Test
-    void asksASilentStoreForOneRemovalOfMany() {
+    void sendsAnUnreachableStoreOneRemovalOfMany() {
         List<LockClaim> held = IntStream.range(0, 50)
                 .mapToObj(i -> LockClaim.exclusive("order:" + i, "holder-" + i, ofSeconds(15), claim.info()))
                 .toList();
@@ -261,7 +261,7 @@ class AskingBackendTests {
     }
 
     @Test
-    void isForgottenSomeSecondsAfterItFailed() {
+    void isDroppedSomeSecondsAfterItFailed() {
         store.acquire(claim);
         store.fails();
         assertThat(store.forgotten).isEmpty();
@@ -272,7 +272,7 @@ class AskingBackendTests {
     }
 
     @Test
-    void isForgottenWhenItsStoreIsSilentForLong() {
+    void isDroppedWhenItsStoreIsUnreachableForLong() {
         store.isSilent = true;
         store.release(claim, Duration.ZERO);
         time.advance(Duration.ofMinutes(11));
@@ -293,7 +293,7 @@ class AskingBackendTests {
         assertThat(store.acquire(claim)).isCompletedExceptionally();
     }
 
-    /** A test says what it replies to the last question. */
+    /** The test supplies the reply to the latest request. */
     private static final class Store extends AskingBackend {
 
         final List<LockClaim> asked = new ArrayList<>();

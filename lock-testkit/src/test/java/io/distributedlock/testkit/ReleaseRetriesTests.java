@@ -24,7 +24,7 @@ class ReleaseRetriesTests {
     private boolean isWanted = true;
 
     @Test
-    void releaseIsRepeatedSoonUntilItSucceeds() {
+    void releaseIsRetriedSoonUntilItSucceeds() {
         repeat(1, ofMillis(20));
         time.advance(ofMillis(30));
         assertThat(sent).isNotEmpty();
@@ -38,7 +38,7 @@ class ReleaseRetriesTests {
     }
 
     @Test
-    void storeThatIsAwayForLongGetsOneReleaseEachSecond() {
+    void storeThatIsUnreachableForLongGetsOneReleaseEachSecond() {
         repeat(100, ofMillis(20));
         time.advance(ofSeconds(2));
         sent.clear();

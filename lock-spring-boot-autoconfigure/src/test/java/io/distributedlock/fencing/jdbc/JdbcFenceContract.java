@@ -305,7 +305,7 @@ abstract class JdbcFenceContract {
 
     @ParameterizedTest
     @ValueSource(ints = {TransactionDefinition.ISOLATION_REPEATABLE_READ, TransactionDefinition.ISOLATION_SERIALIZABLE})
-    void transactionWithAnOldSnapshotHasToBeRepeated(int isolation) {
+    void transactionWithAnOldSnapshotMustBeRetried(int isolation) {
         for (boolean markIsThere : List.of(false, true)) {
             assertThatThrownBy(() -> database.inTransaction(isolation, TransactionDefinition.TIMEOUT_DEFAULT, () -> {
                         database.marks(); // takes the snapshot

@@ -17,7 +17,7 @@ import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.QueryTimeoutException;
 import org.springframework.transaction.TransactionDefinition;
 
-/** What is special in MariaDB and MySQL. */
+/** Behaviour specific to MariaDB and MySQL. */
 abstract class JdbcFenceInnoDbContract extends JdbcFenceTransactionContract {
 
     protected abstract FenceDatabase open(String options);
@@ -30,8 +30,8 @@ abstract class JdbcFenceInnoDbContract extends JdbcFenceTransactionContract {
     @Override
     @ParameterizedTest
     @ValueSource(ints = TransactionDefinition.ISOLATION_REPEATABLE_READ)
-    void transactionWithAnOldSnapshotHasToBeRepeated(int isolation) {
-        super.transactionWithAnOldSnapshotHasToBeRepeated(isolation);
+    void transactionWithAnOldSnapshotMustBeRetried(int isolation) {
+        super.transactionWithAnOldSnapshotMustBeRetried(isolation);
     }
 
     @Test

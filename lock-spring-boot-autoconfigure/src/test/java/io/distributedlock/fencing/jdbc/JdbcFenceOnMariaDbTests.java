@@ -15,7 +15,7 @@ class JdbcFenceOnMariaDbTests {
     @RegisterExtension
     static final MariaDbServerExtension mariaDb = MariaDbServerExtension.any();
 
-    /** The default there. */
+    /** The database's default isolation level. */
     @Nested
     class InRepeatableRead extends JdbcFenceMariaDbContract {
 

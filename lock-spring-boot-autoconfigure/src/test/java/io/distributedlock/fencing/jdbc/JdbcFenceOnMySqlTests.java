@@ -15,7 +15,7 @@ class JdbcFenceOnMySqlTests {
     @RegisterExtension
     static final MySqlServerExtension mySql = MySqlServerExtension.any();
 
-    /** The default there. */
+    /** The database's default isolation level. */
     @Nested
     class InRepeatableRead extends JdbcFenceInnoDbContract {
 

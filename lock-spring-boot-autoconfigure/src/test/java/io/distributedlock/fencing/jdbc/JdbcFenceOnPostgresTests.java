@@ -57,7 +57,7 @@ class JdbcFenceOnPostgresTests extends JdbcFenceTransactionContract {
     }
 
     @Test
-    void missingRightToWriteIsFound() {
+    void missingWritePrivilegeIsFound() {
         String reader = database.dataSource.getJdbcUrl() + "&options=-c%20role=pg_read_all_data";
 
         assertThat(JdbcFence.builder(new DriverManagerDataSource(reader))

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.ConcurrencyFailureException;
 
-/** What concurrent transactions and unusual values do in every database. */
+/** Concurrent transactions and unusual values, in every database. */
 abstract class JdbcFenceTransactionContract extends JdbcFenceContract {
 
     @Test
@@ -40,7 +40,7 @@ abstract class JdbcFenceTransactionContract extends JdbcFenceContract {
     }
 
     @Test
-    void oneOfTwoDeadlockedTransactionsHasToBeRepeated() {
+    void oneOfTwoDeadlockedTransactionsMustBeRetried() {
         fence.enter("a", token(1, "z"));
         fence.enter("b", token(1, "z"));
         CyclicBarrier bothHaveEntered = new CyclicBarrier(2);

@@ -39,7 +39,7 @@ class LostUpdateTests {
                 return FenceDatabase.mariaDb(mariaDb, "");
             }
         },
-        /** The default there. */
+        /** The database's default isolation level. */
         MARIADB_IN_REPEATABLE_READ {
             @Override
             FenceDatabase open() {

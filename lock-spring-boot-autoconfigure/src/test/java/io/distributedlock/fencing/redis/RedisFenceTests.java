@@ -219,7 +219,8 @@ class RedisFenceTests {
                                 if (addsOne(grants.incrementAndGet())) {
                                     committed.incrementAndGet();
                                 }
-                                // Redis has no waiting: without a pause, each holder would be overtaken by the next.
+                                // The Redis fence does not block: without a pause, each holder would be overtaken by
+                                // the next.
                                 LockSupport.parkNanos(
                                         ThreadLocalRandom.current().nextLong(2_000_000));
                             }

@@ -22,7 +22,7 @@ import org.springframework.web.reactive.function.client.ClientResponse;
 import org.springframework.web.reactive.function.client.ExchangeFilterFunction;
 import reactor.core.publisher.Mono;
 
-/** As {@link FencedServiceTests}, with WebFlux and a {@code WebClient}. */
+/** Like {@link FencedServiceTests}, with WebFlux and a {@code WebClient}. */
 class ReactiveFencingTests {
 
     @RestController

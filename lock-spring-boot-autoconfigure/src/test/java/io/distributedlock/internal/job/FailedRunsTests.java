@@ -44,7 +44,7 @@ class FailedRunsTests extends JobFixture {
         assertThat(two.last().outcome()).isEqualTo(Outcome.DONE);
     }
 
-    /** It fails faster than the timers of the others fire. */
+    /** The run fails before the other instances' timers fire. */
     @ParameterizedTest
     @CsvSource({"eachMinute, true", "eachMinute, false", "afterAMinute, true", "afterAMinute, false"})
     void brokenJobDoesNotFailOnEachInstanceInTurn(String when, boolean isTakenOver) {
@@ -159,7 +159,7 @@ class FailedRunsTests extends JobFixture {
         assertThat(runs).containsExactly("one", "one");
     }
 
-    /** It would hang again. */
+    /** The run would hang again. */
     @Test
     void runThatExceedsItsMaxHoldTimeIsNotRepeatedByItsInstance() {
         lock = lock.maxHoldTime(Duration.ofMillis(100));

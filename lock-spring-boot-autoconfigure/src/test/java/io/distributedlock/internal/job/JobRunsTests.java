@@ -30,7 +30,7 @@ class JobRunsTests extends JobFixture {
         assertThat(runs).containsExactly("one", "two");
     }
 
-    /** As Spring does it for one instance. */
+    /** As Spring does on a single instance. */
     @Test
     void dueTimesThatPassDuringTheRunAreSkipped() {
         one.runAt(DUE, () -> {
@@ -63,7 +63,7 @@ class JobRunsTests extends JobFixture {
         assertThat(runs).containsExactly("one", "one");
     }
 
-    /** It has just started, and its clock is ahead. */
+    /** The instance has just started, and its clock is ahead. */
     @Test
     void dueTimesThatALaterRunHasOvertakenAreNotLost() {
         one.runAt(DUE);

@@ -25,7 +25,7 @@ class JobStoreRestartTests extends JobFixture {
     private Instance instance;
     private Instance late;
 
-    /** @param test has a record of its own */
+    /** @param test the test's name, so that each has a separate record */
     private void connect(RedisServerExtension server, String test) {
         method = test;
         instance = new Instance("one", backend(server));
@@ -54,9 +54,9 @@ class JobStoreRestartTests extends JobFixture {
         awaitRuns("one", "late");
     }
 
-    /** Nothing tells that the run is done. The later ones are not repeated. */
+    /** No record shows that the run is done. The later runs are not repeated. */
     @Test
-    void lateInstanceRepeatsTheLastRunIfTheStoreHasForgottenIt() {
+    void lateInstanceRepeatsTheLastRunIfTheStoreHasLostIt() {
         connect(forgetful, "forgotten");
         instance.runAt(DUE);
         awaitRuns("one");

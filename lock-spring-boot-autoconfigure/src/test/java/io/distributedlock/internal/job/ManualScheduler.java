@@ -30,7 +30,7 @@ final class ManualScheduler implements TaskScheduler {
         this.now = now;
     }
 
-    /** Fires all tasks of an application, as docs/testing.md shows it. */
+    /** Fires all tasks of an application, as docs/testing.md shows. */
     static void fire(ApplicationContext application) {
         application
                 .getBean(ScheduledTaskHolder.class)

@@ -33,7 +33,7 @@ import org.springframework.scheduling.config.IntervalTask;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.scheduling.config.Task;
 
-/** Jobs with what an application puts around its tasks: decorators, error handlers, scopes and observations. */
+/** Jobs whose tasks the application wraps in decorators, error handlers, scopes and observations. */
 @Tag("timing")
 class TaskEnvironmentTests extends SpringJobFixture {
 

@@ -4,7 +4,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestInstancePostProcessor;
 
-/** The reference store with a flaw, and little patience: many clauses fail only when that is over. */
+/** The reference store with a flaw, and short timeouts, because many clauses fail only by timing out. */
 final class BrokenFixture extends InMemoryFixture {
 
     /** The configuration parameter that names what is broken. */

@@ -23,13 +23,13 @@ import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Event;
 
-/** The contract finds what it says it finds: each flaw fails its clauses and no others. */
+/** Proves that the contract detects what it claims to: each flaw fails its clauses and no others. */
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(300)
 @Tag("faults")
 class ContractProofTest {
 
-    /** They wait for leases and wait times to pass, and for what never comes. */
+    /** The proofs wait for leases, wait times and timeouts to expire. */
     private static final String CLAUSES_AT_A_TIME = "4";
 
     private static final int TIMES = 8;
@@ -40,7 +40,7 @@ class ContractProofTest {
         assertFails(selectClass(BrokenBackendContract.class), flaw, flaw.clauses);
     }
 
-    /** An engine believes its store, so such a store makes it hand on what others got meanwhile. */
+    /** An engine trusts its store, so this flaw makes it hand off a lock that others have acquired meanwhile. */
     @Test
     void findsAHandOffOfALostGrantAndNothingElse() {
         assertFails(

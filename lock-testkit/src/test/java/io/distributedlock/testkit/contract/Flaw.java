@@ -199,10 +199,10 @@ enum Flaw {
 
     final UnaryOperator<LockBackend> breaker;
 
-    /** What finds it each time. */
+    /** The clauses that always detect the flaw. */
     final Set<String> clauses = new HashSet<>();
 
-    /** What finds it too when threads meet at the right moment. */
+    /** The clauses that also detect the flaw, depending on thread timing. */
     final Set<String> byChance = new HashSet<>();
 
     Flaw(UnaryOperator<LockBackend> breaker, String... clauses) {

@@ -7,7 +7,7 @@ import io.distributedlock.spi.Renewal;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Believes in a lease for too long. */
+/** Overestimates how long a lease is valid. */
 final class FlawedDeadlines {
 
     private FlawedDeadlines() {}

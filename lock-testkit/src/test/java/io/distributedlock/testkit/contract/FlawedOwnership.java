@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Forgets whose a lock is. */
+/** Does not check who owns a lock. */
 final class FlawedOwnership {
 
     private FlawedOwnership() {}
@@ -116,7 +116,7 @@ final class FlawedOwnership {
         return new ForwardingBackend(backend) {
             @Override
             public void close() {
-                // Its claims wait on.
+                // Its claims keep waiting.
             }
         };
     }

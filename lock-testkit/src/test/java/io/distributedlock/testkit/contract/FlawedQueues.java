@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Waits wrongly, or grants what is held. */
+/** Waits incorrectly, or grants a lock that is held. */
 final class FlawedQueues {
 
     private static final Duration FOR_EVER = Duration.ofDays(1);
@@ -70,7 +70,7 @@ final class FlawedQueues {
                 if (claim.waitTime().isZero() || answer.isDone()) {
                     return answer;
                 }
-                // The waiter is not told: it looks again when its wait time is over.
+                // The waiter is not notified: it polls again when its wait time has elapsed.
                 return answer.thenCompose(granted -> granted.isEmpty()
                         ? CompletableFuture.completedFuture(granted)
                         : CompletableFuture.supplyAsync(() -> granted, in(claim.waitTime())));
@@ -109,7 +109,7 @@ final class FlawedQueues {
         return new ForwardingBackend(backend) {
             @Override
             public CompletableFuture<Optional<LockGrant>> acquire(LockClaim claim) {
-                // Only contention shows it: with others before it, a claim believes that the lock is free.
+                // Only contention shows this flaw: a claim with others ahead of it treats the lock as free.
                 if (claim.name().matches(".*-[0-2]")
                         && store.inspect(claim.name()).join().waiters().size() > 0) {
                     return store.acquire(named(claim, claim.name() + "'", claim.holder()))

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Counts shared holders wrongly, or lets them pass where they may not. */
+/** Miscounts shared holders, or admits them when it must not. */
 final class FlawedSharing {
 
     /** Names of locks whose writer gave up; both clients know them. */
@@ -25,7 +25,7 @@ final class FlawedSharing {
         return claim.mode() == LockMode.SHARED;
     }
 
-    /** Keeps some claims in a lock of their own, which is another one for the store. */
+    /** Diverts some claims to a separate lock in the store. */
     private abstract static class Apart extends ForwardingBackend {
 
         private final Map<String, String> names = new ConcurrentHashMap<>();
@@ -34,7 +34,7 @@ final class FlawedSharing {
             super(store);
         }
 
-        /** Returns the lock to ask for. */
+        /** Returns the lock to request. */
         abstract String nameFor(LockClaim claim);
 
         private LockClaim moved(LockClaim claim) {

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Gives tokens that do not order grants. */
+/** Issues tokens that do not order grants. */
 final class FlawedTokens {
 
     /** By name; both clients forget together. */

@@ -21,7 +21,7 @@ class InMemoryFixture implements BackendFixture {
         this(UnaryOperator.identity());
     }
 
-    /** Answers to the first client can be delayed; what is wrapped around it sees them late. */
+    /** Replies to the first client can be delayed, as seen by its wrappers. */
     InMemoryFixture(UnaryOperator<LockBackend> wrapper) {
         one = new FaultyLockBackend(store);
         wrappedOne = wrapper.apply(one);
