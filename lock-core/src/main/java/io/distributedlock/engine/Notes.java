@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class Notes {
 
     private final HeldLeases leases;
-    private final StoreQuestions store;
+    private final BlockingStoreCalls store;
 
     /** Orders notes by when they were left, which need not be the order of their commits. */
     private final AtomicLong sequence = new AtomicLong();
@@ -19,7 +19,7 @@ final class Notes {
     private volatile @Nullable NoteTransactions transactions;
     private volatile boolean storeKeepsNotes;
 
-    Notes(HeldLeases leases, StoreQuestions store) {
+    Notes(HeldLeases leases, BlockingStoreCalls store) {
         this.leases = leases;
         this.store = store;
     }

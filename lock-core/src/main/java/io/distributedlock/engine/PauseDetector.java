@@ -47,11 +47,11 @@ final class PauseDetector {
                 checkAll.run();
             }
         } finally {
-            goOn();
+            scheduleNextTick();
         }
     }
 
-    private synchronized void goOn() {
+    private synchronized void scheduleNextTick() {
         if (hasLeases.getAsBoolean()) {
             lastTick = clock.now();
             schedule();

@@ -11,7 +11,7 @@ final class PendingClaims {
     /** Enough to keep a large semaphore busy across a network, and few enough to keep the store's queue short. */
     static final int MAX = 16;
 
-    private final List<StoreClaim> claims = new ArrayList<>(1);
+    private final List<PendingClaim> claims = new ArrayList<>(1);
     private final int limit;
     private final boolean ofReaders;
 
@@ -35,16 +35,16 @@ final class PendingClaims {
         return ofReaders;
     }
 
-    List<StoreClaim> all() {
+    List<PendingClaim> all() {
         return List.copyOf(claims);
     }
 
-    void add(StoreClaim claim) {
+    void add(PendingClaim claim) {
         claims.add(claim);
     }
 
     /** @return how many claims are older; -1 if it is not pending */
-    int remove(StoreClaim claim) {
+    int remove(PendingClaim claim) {
         int index = claims.indexOf(claim);
         if (index >= 0) {
             claims.remove(index);
@@ -55,13 +55,13 @@ final class PendingClaims {
     /** How many callers get the lock when all claims are granted. */
     int callersCovered() {
         int callers = 0;
-        for (StoreClaim claim : claims) {
+        for (PendingClaim claim : claims) {
             callers += callersCoveredBy(claim);
         }
         return callers;
     }
 
-    private int callersCoveredBy(StoreClaim claim) {
+    private int callersCoveredBy(PendingClaim claim) {
         return ofReaders ? claim.claim().tokens() : 1;
     }
 
@@ -72,11 +72,11 @@ final class PendingClaims {
      * @return {@code null} when all are needed
      */
     @Nullable
-    StoreClaim removeSurplus(int callers, @Nullable Waiter first) {
+    PendingClaim removeSurplus(int callers, @Nullable Waiter first) {
         if (claims.isEmpty()) {
             return null;
         }
-        StoreClaim oldest = claims.get(0);
+        PendingClaim oldest = claims.get(0);
         if (first == null || !oldest.fits(first.request())) {
             return claims.remove(0);
         }

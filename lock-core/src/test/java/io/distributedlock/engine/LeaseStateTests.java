@@ -164,27 +164,27 @@ class LeaseStateTests {
 
     @Test
     void heirWithAMuchLongerLeaseTimeIsRenewedSoon() {
-        LeaseState heir = lease.handedOn(ofMinutes(5), at(ofMillis(7)));
-        assertThat(heir.nanosUntilRenewal(at(ofMillis(7))))
+        LeaseState successor = lease.handedOff(ofMinutes(5), at(ofMillis(7)));
+        assertThat(successor.nanosUntilRenewal(at(ofMillis(7))))
                 .isEqualTo(ofMillis(20).toNanos());
-        assertThat(heir.renewalSlackNanos()).isZero();
+        assertThat(successor.renewalSlackNanos()).isZero();
     }
 
     @Test
     void chainOfHeirsDoesNotPostponeTheRenewal() {
-        LeaseState heir = lease.handedOn(ofMinutes(5), at(ofMillis(7)));
+        LeaseState successor = lease.handedOff(ofMinutes(5), at(ofMillis(7)));
         for (int millis = 8; millis < 30; millis++) {
-            heir = heir.handedOn(ofMinutes(5), at(ofMillis(millis)));
-            assertThat(heir.nanosUntilRenewal(at(ofMillis(27)))).isZero();
-            assertThat(heir.renewalSlackNanos()).isZero();
+            successor = successor.handedOff(ofMinutes(5), at(ofMillis(millis)));
+            assertThat(successor.nanosUntilRenewal(at(ofMillis(27)))).isZero();
+            assertThat(successor.renewalSlackNanos()).isZero();
         }
     }
 
     @Test
     void heirIsRenewedNoLaterThanTheHolderBefore() {
         LeaseState shortest = new LeaseState(start, ofMillis(102), start);
-        LeaseState heir = shortest.handedOn(ofSeconds(15), at(ofMillis(24)));
-        assertThat(heir.nanosUntilRenewal(at(ofMillis(34)))).isZero();
+        LeaseState successor = shortest.handedOff(ofSeconds(15), at(ofMillis(24)));
+        assertThat(successor.nanosUntilRenewal(at(ofMillis(34)))).isZero();
     }
 
     @Test
@@ -192,31 +192,31 @@ class LeaseStateTests {
         LeaseState shortest = new LeaseState(start, ofMillis(100), start);
         shortest.renewalSent(at(ofMillis(50)));
         ClockReading last = at(ofMillis(56));
-        assertThat(shortest.isWorthHandingOn(last)).isTrue();
-        assertThat(shortest.isWorthHandingOn(at(ofMillis(57)))).isFalse();
+        assertThat(shortest.isWorthHandingOff(last)).isTrue();
+        assertThat(shortest.isWorthHandingOff(at(ofMillis(57)))).isFalse();
 
-        LeaseState heir = shortest.handedOn(ofSeconds(15), last);
+        LeaseState successor = shortest.handedOff(ofSeconds(15), last);
 
-        assertThat(heir.nanosUntilRenewal(last)).isEqualTo(ofMillis(20).toNanos());
-        assertThat(heir.nanosLeft(at(ofMillis(76)))).isEqualTo(ofMillis(14).toNanos());
+        assertThat(successor.nanosUntilRenewal(last)).isEqualTo(ofMillis(20).toNanos());
+        assertThat(successor.nanosLeft(at(ofMillis(76)))).isEqualTo(ofMillis(14).toNanos());
     }
 
     @Test
     void heirWithEnoughTimeIsRenewedAsPlanned() {
-        LeaseState heir = lease.handedOn(ofSeconds(30), at(ofSeconds(1)));
-        assertThat(heir.nanosUntilRenewal(at(ofSeconds(1))))
+        LeaseState successor = lease.handedOff(ofSeconds(30), at(ofSeconds(1)));
+        assertThat(successor.nanosUntilRenewal(at(ofSeconds(1))))
                 .isEqualTo(ofSeconds(9).toNanos());
-        assertThat(heir.renewalSlackNanos()).isEqualTo(ofSeconds(3).toNanos());
+        assertThat(successor.renewalSlackNanos()).isEqualTo(ofSeconds(3).toNanos());
     }
 
     @Test
     void renewedHeirIsRenewedWithOthersAfterwards() {
-        LeaseState heir = lease.handedOn(ofMinutes(5), start);
-        heir.renewalSent(at(ofMillis(20)));
-        heir.renewed(at(ofMillis(20)), ofMinutes(5), ROUND_TRIP, at(ofMillis(22)));
-        assertThat(heir.nanosUntilRenewal(at(ofMillis(20))))
+        LeaseState successor = lease.handedOff(ofMinutes(5), start);
+        successor.renewalSent(at(ofMillis(20)));
+        successor.renewed(at(ofMillis(20)), ofMinutes(5), ROUND_TRIP, at(ofMillis(22)));
+        assertThat(successor.nanosUntilRenewal(at(ofMillis(20))))
                 .isEqualTo(ofSeconds(100).toNanos());
-        assertThat(heir.renewalSlackNanos()).isEqualTo(ofSeconds(30).toNanos());
+        assertThat(successor.renewalSlackNanos()).isEqualTo(ofSeconds(30).toNanos());
     }
 
     @Test

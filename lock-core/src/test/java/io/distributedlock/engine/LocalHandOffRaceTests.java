@@ -187,7 +187,7 @@ class LocalHandOffRaceTests {
             RacingInstance here = race.instance(8);
             ActiveLease held = race.hold(here.enter().result().join());
             ReleaseOutcome[] outcome = new ReleaseOutcome[1];
-            atOnce(() -> outcome[0] = here.close(held).getNow(ReleaseOutcome.UNKNOWN), () -> here.attend(held));
+            atOnce(() -> outcome[0] = here.close(held).getNow(ReleaseOutcome.UNKNOWN), () -> here.process(held));
             require(outcome[0] == ReleaseOutcome.RELEASED, "a release that went well was reported as something else");
             race.nothingIsLeft();
         });

@@ -117,9 +117,9 @@ class LockLogTests extends EngineFixture {
     @Test
     void storeIsNotAskedWhenTheLogIsOff() {
         logger.setLevel(Level.INFO);
-        List<String> questions = new ArrayList<>();
+        List<String> storeCalls = new ArrayList<>();
         backend.inspecting = answer -> {
-            questions.add("who has it?");
+            storeCalls.add("who has it?");
             return answer;
         };
         try (Lease lease = other.acquire(order)) {
@@ -127,7 +127,7 @@ class LockLogTests extends EngineFixture {
             CompletableFuture<Lease> waiting = engine.acquireAsync(order.waitTime(ofSeconds(3)));
             time.pass(ofMillis(200));
 
-            assertThat(questions).isEmpty();
+            assertThat(storeCalls).isEmpty();
             assertThat(lease.isHeld()).isTrue();
             waiting.cancel(true);
         }

@@ -53,9 +53,9 @@ class WaitingTests extends EngineFixture {
 
     @Test
     void storeIsNotAskedForTheHolderWhenThisInstanceHasTheLock() {
-        List<String> questions = new ArrayList<>();
+        List<String> storeCalls = new ArrayList<>();
         backend.inspecting = answer -> {
-            questions.add("who has it?");
+            storeCalls.add("who has it?");
             return answer;
         };
         try (Lease lease = engine.acquire(order)) {
@@ -65,7 +65,7 @@ class WaitingTests extends EngineFixture {
                     .hasCauseInstanceOf(LockNotAcquiredException.class)
                     .hasMessageContaining("fencing token " + lease.fencingToken());
         }
-        assertThat(questions).isEmpty();
+        assertThat(storeCalls).isEmpty();
     }
 
     @Test
@@ -99,11 +99,11 @@ class WaitingTests extends EngineFixture {
     void claimIsReplacedWhenItsCallerLeavesAndOthersNeedAnotherLease() {
         Lease lease = other.acquire(order);
         CompletableFuture<Lease> head = engine.acquireAsync(order.minHoldTime(ofSeconds(30)));
-        CompletableFuture<Lease> heir = engine.acquireAsync(order);
+        CompletableFuture<Lease> successor = engine.acquireAsync(order);
         head.cancel(true);
         lease.close();
         assertThat(backend.acquires.get(1).minHold()).isEqualTo(ZERO);
-        heir.join().close();
+        successor.join().close();
         other.acquire(order).close();
     }
 

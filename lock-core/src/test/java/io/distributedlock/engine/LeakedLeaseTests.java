@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-class ForgottenLeaseTests extends EngineFixture {
+class LeakedLeaseTests extends EngineFixture {
 
     private final Logger logger = (Logger) LoggerFactory.getLogger("io.distributedlock");
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();

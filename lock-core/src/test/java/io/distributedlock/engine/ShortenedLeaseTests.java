@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-class CutLeaseTests extends EngineFixture {
+class ShortenedLeaseTests extends EngineFixture {
 
     private final Logger logger = (Logger) LoggerFactory.getLogger("io.distributedlock");
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();

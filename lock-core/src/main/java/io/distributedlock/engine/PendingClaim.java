@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A claim in the store for the callers in a {@link LocalQueue}. {@link ClaimSender} sends it. */
-final class StoreClaim {
+final class PendingClaim {
 
     private final LockClaim claim;
     private final ClockReading since;
@@ -13,7 +13,7 @@ final class StoreClaim {
     private volatile boolean withdrawn;
     private volatile @Nullable Throwable lastFailure;
 
-    StoreClaim(LockClaim claim, ClockReading since, long arrivals) {
+    PendingClaim(LockClaim claim, ClockReading since, long arrivals) {
         this.claim = claim;
         this.since = since;
         this.arrivals = arrivals;
@@ -65,8 +65,8 @@ final class StoreClaim {
     }
 
     /** Why the last attempt of one of these claims failed; {@code null} when none did. */
-    static @Nullable Throwable lastFailure(List<StoreClaim> claims) {
-        for (StoreClaim claim : claims) {
+    static @Nullable Throwable lastFailure(List<PendingClaim> claims) {
+        for (PendingClaim claim : claims) {
             Throwable failure = claim.lastFailure;
             if (failure != null) {
                 return failure;

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** The store is asked who has a lock when a wait for it is about to end. */
-class HolderProbeTests extends EngineFixture {
+class CachedHolderTests extends EngineFixture {
 
     private final AtomicInteger inspections = new AtomicInteger();
 
