@@ -3,19 +3,23 @@ package io.distributedlock;
 import java.time.Duration;
 import java.util.List;
 
-/** Several locks taken together: all or none. */
+/**
+ * The leases of several locks that were acquired together, all or none.
+ *
+ * @see LockManager#acquireAll
+ */
 public interface LeaseGroup extends AutoCloseable {
 
     /** {@return the leases, ordered by name} */
     List<Lease> leases();
 
-    /** {@return whether all of them are still held} */
+    /** {@return whether all leases are still held} */
     default boolean isHeld() {
         return leases().stream().allMatch(Lease::isHeld);
     }
 
     /**
-     * Throws if one of them is over.
+     * Throws if any of the locks is no longer held.
      *
      * @throws LockLostException if a lease was lost
      */
@@ -26,7 +30,7 @@ public interface LeaseGroup extends AutoCloseable {
     /**
      * {@linkplain Lease#extend Extends} all leases, if all are still held.
      *
-     * @param time from now on
+     * @param time how long the locks may be held from now
      * @throws LockLostException if a lease was lost
      */
     default void extend(Duration time) {
@@ -34,7 +38,7 @@ public interface LeaseGroup extends AutoCloseable {
         leases().forEach(lease -> lease.extend(time));
     }
 
-    /** Closes all leases together, the last taken first. Never throws. */
+    /** Closes all leases together, in reverse order of acquisition. Never throws. */
     @Override
     void close();
 }

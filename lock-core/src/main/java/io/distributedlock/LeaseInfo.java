@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param fencingToken token of the grant
  * @param mode mode of the grant
  * @param since when this instance received the grant, by its own clock
- * @param remaining how long the lease lasts if no further renewal succeeds; zero when it is over
- * @param thread name of the thread that asked for the lock
- * @param suspect whether the last renewal failed; the lease is held until its time is over
+ * @param remaining how long the lease lasts if no further renewal succeeds; zero once it has ended
+ * @param thread name of the thread that requested the lock
+ * @param suspect whether the last renewal failed; the lease is held until it expires
  */
 public record LeaseInfo(
         String name,

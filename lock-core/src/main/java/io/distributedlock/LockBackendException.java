@@ -2,7 +2,10 @@ package io.distributedlock;
 
 import org.jspecify.annotations.Nullable;
 
-/** The store was not reachable, too slow, or refused a command, or too many calls were waiting. Nothing was run. */
+/**
+ * Thrown when the store is unreachable, too slow or rejects a command, or when too many calls are waiting. The locked
+ * work was not run.
+ */
 public final class LockBackendException extends LockException {
 
     private static final long serialVersionUID = 1L;
@@ -11,7 +14,7 @@ public final class LockBackendException extends LockException {
      * For implementations of {@link LockManager}.
      *
      * @param lockName the lock, without namespace
-     * @param message which backend at which address could not do what
+     * @param message the failed operation, the backend and its address
      * @param cause the client's exception; {@code null} if the store did not reply in time
      */
     public LockBackendException(String lockName, String message, @Nullable Throwable cause) {

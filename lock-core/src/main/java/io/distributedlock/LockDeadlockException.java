@@ -1,10 +1,10 @@
 package io.distributedlock;
 
 /**
- * This call and others would have waited for each other's locks for ever. It was the last of them to ask, so it was ended; the
- * others go on. Nothing was run under this lock.
+ * Thrown to break a deadlock: this call and others were waiting for each other's locks. The call that began to wait
+ * last is aborted, and the others continue. No work was run under this lock.
  *
- * <p>To avoid it, take the locks in the same order everywhere, or together by {@link LockManager#acquireAll}.
+ * <p>To avoid deadlocks, acquire locks in the same order everywhere, or together with {@link LockManager#acquireAll}.
  */
 public final class LockDeadlockException extends LockException {
 
@@ -14,7 +14,7 @@ public final class LockDeadlockException extends LockException {
      * For implementations of {@link LockManager}.
      *
      * @param lockName the lock that this call waited for, without namespace
-     * @param message which calls hold and want which locks
+     * @param message which calls hold and wait for which locks
      */
     public LockDeadlockException(String lockName, String message) {
         super(lockName, message, null);

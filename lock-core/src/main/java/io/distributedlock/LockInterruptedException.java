@@ -1,6 +1,9 @@
 package io.distributedlock;
 
-/** The thread was interrupted while it waited for a lock. Its interrupt flag is set again, and nothing was run. */
+/**
+ * Thrown when a thread is interrupted while waiting for a lock. The interrupt flag is restored, and the locked work was
+ * not run.
+ */
 public final class LockInterruptedException extends LockException {
 
     private static final long serialVersionUID = 1L;

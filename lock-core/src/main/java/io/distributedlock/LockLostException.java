@@ -1,8 +1,8 @@
 package io.distributedlock;
 
 /**
- * The lease ended before its holder released it. Writes to resources that check the fencing token are safe; other work may have
- * overlapped with the next holder's.
+ * Thrown when a lease has ended before its holder released it. Writes to resources that check the fencing token are
+ * safe; other work may have overlapped with the next holder's.
  */
 public final class LockLostException extends LockException {
 

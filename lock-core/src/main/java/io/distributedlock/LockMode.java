@@ -1,6 +1,6 @@
 package io.distributedlock;
 
-/** How many holders a lock admits at a time. */
+/** Whether a lock is exclusive or shared. */
 public enum LockMode {
 
     /** A single holder. */

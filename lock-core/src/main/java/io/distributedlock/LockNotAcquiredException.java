@@ -2,7 +2,7 @@ package io.distributedlock;
 
 import java.time.Duration;
 
-/** Another holder had the lock for the whole wait time. Nothing was run. */
+/** Thrown when others held the lock for the whole wait time. The locked work was not run. */
 public final class LockNotAcquiredException extends LockException {
 
     private static final long serialVersionUID = 1L;

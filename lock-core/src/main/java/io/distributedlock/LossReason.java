@@ -3,13 +3,13 @@ package io.distributedlock;
 /** Why a lease ended before its holder released it. */
 public enum LossReason {
 
-    /** The lease ran out before the store confirmed a renewal: it was not reachable, or too slow. */
+    /** The lease expired before the store confirmed a renewal: the store was unreachable or too slow. */
     EXPIRED,
 
-    /** The store replied that this holder no longer has the lock. */
+    /** The store replied that this holder no longer holds the lock. */
     NOT_HELD,
 
-    /** The lease ran out while this JVM, or its host, was paused. */
+    /** The lease expired while this JVM, or its host, was paused. */
     PAUSED,
 
     /** The lease reached its {@code maxHoldTime} and was no longer renewed. */

@@ -7,8 +7,9 @@ public enum ReleaseMode {
     CONFIRMED,
 
     /**
-     * The release returns when the request is sent, with {@link ReleaseOutcome#DEFERRED}. Later requests of this instance follow
-     * behind it. It is repeated like any other, and {@link LockListener#released} gets the outcome.
+     * The release returns when the request is sent, with {@link ReleaseOutcome#DEFERRED}. Later requests of this
+     * instance are sent after it. It is retried like any other release, and {@link LockListener#released} gets the
+     * outcome.
      */
     PIPELINED
 }

@@ -1,4 +1,8 @@
-/** The API for applications: take a lock by name, hold a lease, release it. */
+/**
+ * The API for applications. Start with {@link io.distributedlock.LockManager}: it takes a
+ * {@link io.distributedlock.LockRequest} and returns a {@link io.distributedlock.Lease}, which is closed to release the
+ * lock.
+ */
 @NullMarked
 package io.distributedlock;
 

@@ -8,9 +8,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a claim that blocks no thread. When the application completes it, for instance by {@code cancel} or
- * {@code orTimeout}, the claim is withdrawn or its grant released. The same holds for futures derived from this one. Otherwise the
- * claim would wait on, and its lease would stay open.
+ * The future of a non-blocking claim. If the application completes it, for example with {@code cancel} or
+ * {@code orTimeout}, the claim is withdrawn or its grant released. The same applies to derived futures. Otherwise the
+ * claim would keep waiting, and its lease would leak.
  */
 final class ClaimFuture<T> extends CompletableFuture<T> {
 
@@ -56,7 +56,7 @@ final class ClaimFuture<T> extends CompletableFuture<T> {
         }
         boolean completed = completion.getAsBoolean();
         if (origin != null && !origin.isDone()) {
-            origin.cancel(false); // others may wait for it, or a grant may be on its way
+            origin.cancel(false); // others may wait for it, or a grant may be in flight
         }
         return completed;
     }

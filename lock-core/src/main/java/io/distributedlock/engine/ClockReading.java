@@ -4,9 +4,9 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 /**
- * Two clocks read together. The monotonic one may stand still while the host is suspended, the wall clock may be set;
- * what passed is the larger of the two, so that doubt ends a lease too early and never too late. Readings of the wall clock
- * are whole milliseconds, which alone may make it early by one or two.
+ * A reading of both the monotonic clock and the wall clock. The monotonic clock may stop while the host is suspended,
+ * and the wall clock may be adjusted. Elapsed time is the larger of the two differences, so in doubt a lease ends too
+ * early, never too late. The wall clock has millisecond resolution, which alone can end a lease 1 or 2 ms early.
  *
  * @param nanos a {@link System#nanoTime()} reading
  * @param wallMillis a {@link System#currentTimeMillis()} reading
@@ -17,12 +17,12 @@ record ClockReading(long nanos, long wallMillis) {
         return nanosSince(earlier.nanos, earlier.wallMillis);
     }
 
-    /** Since a moment of which only the readings were kept. */
+    /** The time since a reading that was stored as two primitives. */
     long nanosSince(long earlierNanos, long earlierWallMillis) {
         return Math.max(nanos - earlierNanos, MILLISECONDS.toNanos(wallMillis - earlierWallMillis));
     }
 
-    /** The moment at which the monotonic clock shows another reading, as seen from this one. */
+    /** Derives the reading for another value of the monotonic clock from this one. */
     ClockReading at(long otherNanos) {
         return new ClockReading(otherNanos, wallMillis + NANOSECONDS.toMillis(otherNanos - nanos));
     }

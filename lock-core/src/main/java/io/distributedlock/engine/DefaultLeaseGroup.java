@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Leases taken together. */
+/** Leases that were acquired together. */
 record DefaultLeaseGroup(List<LeaseHandle> handles) implements LeaseGroup {
 
     static DefaultLeaseGroup of(List<LeaseHandle> handles) {
@@ -17,7 +17,7 @@ record DefaultLeaseGroup(List<LeaseHandle> handles) implements LeaseGroup {
         return new DefaultLeaseGroup(List.copyOf(handles));
     }
 
-    /** Releases what was taken of a group that cannot be had as a whole: the last first, and no transaction keeps them. */
+    /** Releases the acquired part of a failed group, in reverse order and without waiting for a transaction. */
     static void giveBack(List<LeaseHandle> taken) {
         taken.forEach(LeaseHandle::waiveMinHoldTime);
         release(taken);

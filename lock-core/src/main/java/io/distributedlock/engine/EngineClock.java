@@ -2,7 +2,10 @@ package io.distributedlock.engine;
 
 import io.distributedlock.internal.Environment;
 
-/** The engine's view of its {@link Environment}: readings of both clocks, because the monotonic one stops while a host is suspended. */
+/**
+ * The engine's view of its {@link Environment}: readings of both clocks, because the monotonic one stops while a host
+ * is suspended.
+ */
 record EngineClock(Environment environment) {
 
     static final EngineClock SYSTEM = new EngineClock(Environment.SYSTEM);

@@ -4,14 +4,14 @@ import io.distributedlock.internal.Durations;
 import java.time.Duration;
 
 /**
- * How far callers of this instance may pass a lock on among themselves, before other instances get their turn.
+ * Limits local hand-offs: passing a lock between callers in this instance before other instances get their turn.
  *
  * @param times how many callers may get it after the first one
- * @param time for how long, counted from the grant
+ * @param time how long hand-offs are allowed, counted from the grant
  */
 record HandOffLimits(int times, Duration time) {
 
-    /** Each is a token that a grant reserves, and a turn that other instances wait for. */
+    /** Bounded, because each hand-off reserves a fencing token and delays other instances. */
     static final int MAX_TIMES = 1_000;
 
     static final Duration MAX_TIME = Duration.ofMinutes(1);

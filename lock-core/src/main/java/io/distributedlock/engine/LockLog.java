@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs at DEBUG which locks are waited for, acquired, refused and released. */
+/** Logs at DEBUG which locks are waited for, acquired, rejected and released. */
 final class LockLog implements LockListener {
 
     private static final Logger log = LoggerFactory.getLogger("io.distributedlock");
@@ -48,7 +48,7 @@ final class LockLog implements LockListener {
                 lease.fencingToken());
     }
 
-    /** Asks the store who has the lock: a caller that does not wait is refused without that. */
+    /** Looks up the holder in the store, because a caller that does not wait is rejected without a lookup. */
     @Override
     public void notAcquired(LockRequest request, Duration waited, LockException cause) {
         if (cause instanceof LockNotAcquiredException) {

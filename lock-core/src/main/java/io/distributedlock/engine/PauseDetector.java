@@ -9,8 +9,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices that the JVM, or its host, was paused: then a tick comes much too late. All leases are checked at that tick, because the
- * monotonic clock may have been paused too, and then no timer is due. Ticks only while there are leases.
+ * Detects a pause of the JVM or its host, such as a GC pause, from a tick that is far too late. All leases are checked
+ * at that tick, because the monotonic clock may have stopped too, in which case no timer is due. Ticks only while there
+ * are leases.
  */
 final class PauseDetector {
 

@@ -27,7 +27,7 @@ final class PendingClaim {
         return claim.holder();
     }
 
-    /** When the first of its callers came, a reading of the monotonic clock. */
+    /** When the first of its callers arrived, on the monotonic clock. */
     long sinceNanos() {
         return since.nanos();
     }
@@ -37,17 +37,17 @@ final class PendingClaim {
         return arrivals;
     }
 
-    /** When its wait time is over, a reading of the monotonic clock. */
+    /** When its wait time ends, on the monotonic clock. */
     long ends() {
         return since.nanos() + claim.waitTime().toNanos();
     }
 
-    /** What is left of the wait time; zero or less when it is over. */
+    /** What is left of the wait time; zero or less once it has elapsed. */
     long nanosLeft(ClockReading now) {
         return claim.waitTime().toNanos() - now.nanosSince(since);
     }
 
-    /** Whether the store would hold the lock for this caller as for the one that the claim was made for. */
+    /** Whether a grant of this claim can serve the request: lease time and minHoldTime must match. */
     boolean fits(ResolvedRequest request) {
         return claim.leaseTime().equals(request.leaseTime()) && claim.minHold().equals(request.minHoldTime());
     }

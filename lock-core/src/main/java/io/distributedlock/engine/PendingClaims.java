@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The claims that one {@link LocalQueue} has in the store and that are not granted yet, oldest first. Guarded by that queue. */
+/**
+ * The claims that one {@link LocalQueue} has in the store and that are not granted yet, oldest first. Guarded by that
+ * queue.
+ */
 final class PendingClaims {
 
     /** Enough to keep a large semaphore busy across a network, and few enough to keep the store's queue short. */
@@ -66,7 +69,8 @@ final class PendingClaims {
     }
 
     /**
-     * Removes a claim that no caller needs. Older claims are kept for their position in the store, unless they time out first.
+     * Removes a claim that no caller needs. Older claims are kept for their position in the store, unless they time out
+     * first.
      *
      * @param first the first of the callers that wait; {@code null} if none does
      * @return {@code null} when all are needed

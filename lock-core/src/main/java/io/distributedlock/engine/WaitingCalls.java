@@ -7,7 +7,7 @@ final class WaitingCalls {
 
     private static final int DEFAULT_LIMIT = 50_000;
 
-    /** Twice what a call takes while Redis does not reply, so that half of the heap is left. */
+    /** Twice the memory that a call uses while Redis does not reply, so that half of the heap is left. */
     private static final int HEAP_BYTES_PER_CALL = 10_000;
 
     private final int limit;
