@@ -171,7 +171,7 @@ class LeaseStateTests {
     }
 
     @Test
-    void chainOfHeirsDoesNotPostponeTheRenewal() {
+    void chainOfSuccessorsDoesNotPostponeTheRenewal() {
         LeaseState successor = lease.handedOff(ofMinutes(5), at(ofMillis(7)));
         for (int millis = 8; millis < 30; millis++) {
             successor = successor.handedOff(ofMinutes(5), at(ofMillis(millis)));
@@ -210,7 +210,7 @@ class LeaseStateTests {
     }
 
     @Test
-    void renewedHeirIsRenewedWithOthersAfterwards() {
+    void renewedSuccessorIsRenewedWithOthersAfterwards() {
         LeaseState successor = lease.handedOff(ofMinutes(5), start);
         successor.renewalSent(at(ofMillis(20)));
         successor.renewed(at(ofMillis(20)), ofMinutes(5), ROUND_TRIP, at(ofMillis(22)));

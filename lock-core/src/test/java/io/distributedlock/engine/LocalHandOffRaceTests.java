@@ -161,7 +161,7 @@ class LocalHandOffRaceTests {
     }
 
     @Test
-    void grantDeniedByTheStoreIsNotHandedOn() {
+    void grantDeniedByTheStoreIsNotHandedOff() {
         inManyInterleavings(() -> {
             Race race = new Race();
             RacingInstance here = race.instance(8);

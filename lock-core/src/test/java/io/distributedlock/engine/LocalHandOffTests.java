@@ -57,7 +57,7 @@ class LocalHandOffTests extends EngineFixture {
     }
 
     @Test
-    void leaseIsOverAfterItWasHandedOn() {
+    void leaseEndsAfterItWasHandedOff() {
         Lease first = engine.acquire(order);
         CompletableFuture<Lease> waiting = engine.acquireAsync(order);
         first.close();
@@ -135,7 +135,7 @@ class LocalHandOffTests extends EngineFixture {
     }
 
     @Test
-    void lockIsNotHandedOnWhileThisInstanceWaitsInTheStoresQueue() {
+    void lockIsNotHandedOffWhileThisInstanceWaitsInTheStoresQueue() {
         Lease first = engine.acquire(order);
         CompletableFuture<Lease> second = engine.acquireAsync(order);
         CompletableFuture<Lease> third = engine.acquireAsync(order);
@@ -148,7 +148,7 @@ class LocalHandOffTests extends EngineFixture {
     }
 
     @Test
-    void lostLeaseIsNotHandedOn() {
+    void lostLeaseIsNotHandedOff() {
         Lease first = engine.acquire(order);
         CompletableFuture<Lease> here = engine.acquireAsync(order.waitTime(Duration.ofMinutes(1)));
         store.forceRelease("order:42");
@@ -160,7 +160,7 @@ class LocalHandOffTests extends EngineFixture {
     }
 
     @Test
-    void leaseIsNotHandedOnWhenRenewalsFailAndLittleIsLeft() {
+    void leaseIsNotHandedOffWhenRenewalsFailAndLittleIsLeft() {
         try (LockEngine slow =
                 LockEngine.builder(backend).localHandOffTime(ofSeconds(30)).build(time.threads(), time.clock())) {
             Lease first = slow.acquire(order);

@@ -34,7 +34,7 @@ class ShortenedLeaseTests extends EngineFixture {
     }
 
     @Test
-    void leaseCutBySessionIsLoggedOncePerDeclaredName() {
+    void leaseShortenedBySessionIsLoggedOncePerDeclaredName() {
         LockRequest declared = order.template("order:#{#id}");
         try (Lease lease = engine.acquire(declared)) {
             time.pass(ofSeconds(5));
