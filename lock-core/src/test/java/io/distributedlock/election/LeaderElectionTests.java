@@ -133,7 +133,7 @@ class LeaderElectionTests {
     }
 
     @Test
-    void leaderThatLostItsLockIsToldAndStandsAgain() {
+    void leaderThatLostItsLockIsNotifiedAndCompetesAgain() {
         Instance shortLived = new Instance(store, Duration.ofMillis(500));
         instances.add(shortLived);
         shortLived.election.start();

@@ -55,7 +55,7 @@ class EtcdAccessTests {
 
     @Test
     @DisplayName("keeps the locks of a user who can read and write their prefix")
-    void userWithTheRight() throws Exception {
+    void userWithThePermission() throws Exception {
         check(client().user(bytes("shop")).password(bytes("secret")), "/locks");
     }
 

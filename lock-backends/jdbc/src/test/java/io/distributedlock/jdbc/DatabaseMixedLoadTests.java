@@ -36,7 +36,7 @@ class DatabaseMixedLoadTests {
         }
     }
 
-    /** Claims that wait look every 50 ms or later: fewer turns take as long. */
+    /** Claims that wait poll every 50 ms or later: fewer turns take as long. */
     abstract static class ContractWithoutMessages extends Contract {
 
         @Override

@@ -33,7 +33,7 @@ class RefusalTests {
 
         abstract TestDatabase database();
 
-        /** As a new user without any rights on tables. */
+        /** As a new user without any privileges on tables. */
         abstract TestDatabase asUser(String user) throws SQLException;
 
         /** As this user, while the server takes no writes. */
@@ -52,7 +52,7 @@ class RefusalTests {
 
         @ParameterizedTest
         @ValueSource(strings = {"select", "insert", "update", "delete"})
-        void checkNamesTheRightsIfOneIsMissing(String missing) throws Exception {
+        void checkNamesThePrivilegesIfOneIsMissing(String missing) throws Exception {
             List<String> others = new ArrayList<>(RIGHTS);
             others.remove(missing);
 
@@ -65,7 +65,7 @@ class RefusalTests {
         }
 
         @Test
-        void theseRightsAreEnough() throws Exception {
+        void thesePrivilegesAreEnough() throws Exception {
             try (Client client = Client.of(asUserWith("has_all", RIGHTS))) {
                 assertThat(client.check().findings()).isEmpty();
                 assertThat(client.release(client.acquire("a"))).isTrue();
@@ -147,7 +147,7 @@ class RefusalTests {
             return as(user);
         }
 
-        /** In the database "test" every user has all rights. */
+        /** In the database "test" every user has all privileges. */
         private static TestDatabase as(String user) {
             return new TestDatabase(mariaDb.url().replace("/test?", "/mysql?").replace("user=root", "user=" + user));
         }
@@ -215,7 +215,7 @@ class RefusalTests {
             return as(user);
         }
 
-        /** In the database "test" every user has all rights. */
+        /** In the database "test" every user has all privileges. */
         private static TestDatabase as(String user) {
             return new TestDatabase(mySql.url().replace("/test?", "/mysql?").replace("user=root", "user=" + user));
         }

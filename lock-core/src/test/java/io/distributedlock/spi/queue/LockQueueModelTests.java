@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Random steps, beside a model that knows no text and no relative times. */
+/** Random steps, compared with a model that has no string format and no relative times. */
 class LockQueueModelTests {
 
     private static final int RUNS = 500;
@@ -123,7 +123,7 @@ class LockQueueModelTests {
             assertThat(lock.renew(any.claim, lock.tokenOf(any.claim))).isTrue();
             return "renew " + any.claim;
         }
-        // Another claim looks now and then: dead ones go only when the lock is touched.
+        // Another claim polls now and then: dead ones are removed only when the lock is touched.
         Duration time = Duration.ofMillis(random.nextInt(4_000));
         model.now = model.now.plus(time);
         lock.pass(time);

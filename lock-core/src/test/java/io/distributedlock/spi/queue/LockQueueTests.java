@@ -126,7 +126,7 @@ class LockQueueTests {
     }
 
     @Test
-    void deadHolderIsRemovedWhenItsLeaseIsOver() {
+    void deadHolderIsRemovedWhenItsLeaseExpires() {
         lock.ask(writer);
         lock.ask(writer2);
 
@@ -178,7 +178,7 @@ class LockQueueTests {
     }
 
     @Test
-    void waitingClaimThatLooksKeepsItsPlace() {
+    void waitingClaimThatPollsKeepsItsPosition() {
         lock.ask(reader);
         lock.ask(writer);
         lock.ask(reader2);
