@@ -41,7 +41,7 @@ final class SharedWaiters {
      * Adds a claim whose node exists.
      *
      * @param listener called once: with {@link Notification#HANDED_OFF} when the claim has the lock, or with {@link
-     *     News#UNKNOWN} if it must reread the queue
+     *     Notification#UNKNOWN} if it must reread the queue
      */
     void add(String lock, String path, Consumer<Notification> listener) {
         executor.execute(() -> queues.computeIfAbsent(lock, WatchedQueue::new).add(path, listener));
