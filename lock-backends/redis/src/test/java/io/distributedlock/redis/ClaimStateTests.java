@@ -55,7 +55,7 @@ class ClaimStateTests {
     }
 
     @Test
-    void aHandOffWhoseLeaseIsOverIsNotUsed() {
+    void aHandOffWhoseLeaseHasExpiredIsNotUsed() {
         queued(at(100), 1_000);
 
         assertThat(claim.received(message(3_000), at(4_100))).isEmpty();
@@ -112,7 +112,7 @@ class ClaimStateTests {
     }
 
     @Test
-    void aClaimLooksOnceMoreAfterThreeQuartersOfItsWaitTime() {
+    void aClaimRetriesOnceMoreAfterThreeQuartersOfItsWaitTime() {
         assertThat(claim.retryAfter(millis(30_000), at(0))).isEqualTo(Duration.ofMillis(7_500));
         assertThat(claim.retryAfter(millis(30_000), at(7_400))).isEqualTo(Duration.ofMillis(100));
         assertThat(claim.retryAfter(millis(30_000), at(7_500))).isEqualTo(Duration.ofSeconds(30));

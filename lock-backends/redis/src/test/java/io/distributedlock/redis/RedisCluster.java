@@ -96,7 +96,7 @@ final class RedisCluster implements AutoCloseable {
     RedisURI replicaOf(String name) {
         return await().until(
                         () -> {
-                            look();
+                            refreshTopology();
                             String master = client.getPartitions()
                                     .getMasterBySlot(slotOf(name))
                                     .getNodeId();
@@ -109,20 +109,20 @@ final class RedisCluster implements AutoCloseable {
                 .getUri();
     }
 
-    /** Arguments of ACL: a user with the documented rights. */
+    /** Arguments of ACL: a user with the documented permissions. */
     CommandArgs<String, String> userOfLocks(String name) {
-        String rights = "on >secret resetkeys ~{" + namespace + ":* resetchannels &{" + namespace
+        String permissions = "on >secret resetkeys ~{" + namespace + ":* resetchannels &{" + namespace
                 + ":* +@connection +eval +evalsha +script|load +time +subscribe +unsubscribe +publish +config|get"
                 + " +get +mget +set +del +exists +pttl +pexpire +zadd +zrange +zrem +zscore +zpopmin"
                 + " +zcard +hget +hset +hdel +cluster|nodes";
         CommandArgs<String, String> args =
                 new CommandArgs<>(StringCodec.UTF8).add("SETUSER").add(name);
-        List.of(rights.split(" ")).forEach(args::add);
+        List.of(permissions.split(" ")).forEach(args::add);
         return args;
     }
 
     /** Reads the topology again. */
-    void look() {
+    void refreshTopology() {
         client.refreshPartitions();
     }
 

@@ -86,7 +86,7 @@ class RedisClusterTests extends ClosingTests {
 
             assertThat(one.release(first, Duration.ZERO).join()).isTrue();
 
-            // Without the message it would ask again at the end of the lease.
+            // Without the message it would retry at the end of the lease.
             assertThat(waiting).succeedsWithin(FAILOVER);
             LockGrant next = waiting.join().orElseThrow();
             assertThat(next.token()).isGreaterThan(held.token());
@@ -189,7 +189,7 @@ class RedisClusterTests extends ClosingTests {
                 .as("renewed at the server to which the slot moves, after ASKING")
                 .isInstanceOf(Renewal.Renewed.class);
         move.end();
-        redis.look();
+        redis.refreshTopology();
 
         assertThat(one.release(first, Duration.ZERO).join()).isTrue();
         assertThat(waiting).succeedsWithin(FAILOVER);
@@ -205,7 +205,7 @@ class RedisClusterTests extends ClosingTests {
         at(redis.serverOf(name)).set(redis.keys.ofLock(name).slotToken(), Long.toString(ahead));
 
         slotMove(name).all();
-        redis.look();
+        redis.refreshTopology();
 
         assertThat(held(one::acquire, claim(name, LONG, LONG)).token()).isEqualTo(ahead + 1);
     }
@@ -240,7 +240,7 @@ class RedisClusterTests extends ClosingTests {
             await().atMost(FAILOVER)
                     .ignoreExceptions()
                     .until(() -> replica.info("replication").contains("master_link_status:up"));
-            redis.look();
+            redis.refreshTopology();
         }
     }
 
@@ -269,7 +269,7 @@ class RedisClusterTests extends ClosingTests {
     }
 
     @Test
-    void theDocumentedRightsAreEnoughInACluster() {
+    void theDocumentedPermissionsAreEnoughInACluster() {
         String user = "locks-" + redis.slotOf("a");
         CLUSTER.uris()
                 .forEach(uri -> at(RedisURI.create(uri))

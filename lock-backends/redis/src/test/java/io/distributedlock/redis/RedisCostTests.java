@@ -217,12 +217,12 @@ class RedisCostTests extends AbstractRedisTests {
 
             int renewals = renewForFourLeases(grant, lease);
 
-            long looks = redis.scriptCalls() - before.scripts() - renewals;
+            long retries = redis.scriptCalls() - before.scripts() - renewals;
             // One per lease if renewals are punctual. After a late one, two thirds of the lease are left.
             long atMost = 1
                     + (System.nanoTime() - start)
                             / lease.multipliedBy(2).dividedBy(3).toNanos();
-            assertThat(looks).isBetween(1L, atMost);
+            assertThat(retries).isBetween(1L, atMost);
             assertThat(waiting).noneMatch(CompletableFuture::isDone);
             waiting.forEach(caller -> caller.cancel(false));
         }

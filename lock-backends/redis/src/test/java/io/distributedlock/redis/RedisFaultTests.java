@@ -69,7 +69,7 @@ public class RedisFaultTests extends AbstractRedisTests {
             assertThat(waiting).failsWithin(PATIENCE);
             server.start();
 
-            // The server has lost the lock: the first claim that asks again gets it.
+            // The server has lost the lock: the first claim that retries gets it.
             LockGrant next = Retry.untilReply(() -> other.acquire(waiter)).orElseThrow();
             assertThat(Retry.untilReply(() -> backend.release(holder, Duration.ZERO)))
                     .isFalse();

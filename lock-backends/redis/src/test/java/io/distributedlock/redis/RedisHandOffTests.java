@@ -28,7 +28,7 @@ class RedisHandOffTests extends AbstractRedisTests {
     }
 
     @Test
-    void aWaiterWhoseMessageWasLostGetsTheLockWhenItAsksAgain() {
+    void aWaiterWhoseMessageWasLostGetsTheLockWhenItRetries() {
         LockClaim holder = claim("a", Duration.ofSeconds(2), Duration.ZERO);
         held(one::acquire, holder);
         two.postman((message, inbox) -> {});
@@ -39,7 +39,7 @@ class RedisHandOffTests extends AbstractRedisTests {
 
         one.release(holder).join();
 
-        // The waiter asks again at the end of the holder's lease, and gets the grant that it already has.
+        // The waiter retries at the end of the holder's lease, and gets the grant that it already has.
         assertThat(waiting)
                 .succeedsWithin(PATIENCE)
                 .satisfies(grant -> assertThat(grant).isPresent());
@@ -87,7 +87,7 @@ class RedisHandOffTests extends AbstractRedisTests {
     }
 
     @Test
-    void aWaiterWhoseWaitTimeIsOverIsPassedOver() {
+    void aWaiterWhoseWaitTimeHasExpiredIsPassedOver() {
         LockClaim holder = claim("a", LONG, Duration.ZERO);
         held(one::acquire, holder);
         held(two::acquire, claim("opens the inbox", LONG, LONG));
@@ -103,7 +103,7 @@ class RedisHandOffTests extends AbstractRedisTests {
     }
 
     @Test
-    void aMessageWhoseLeaseIsOverIsNotUsed() {
+    void aMessageWhoseLeaseHasExpiredIsNotUsed() {
         held(one::acquire, claim("a", LONG, Duration.ZERO));
         LockClaim waiter = claim("a", LONG, LONG);
         CompletableFuture<Optional<LockGrant>> waiting = queued(two::acquire, waiter);

@@ -45,7 +45,7 @@ class RedisMovedLockTests extends AbstractRedisTests {
     }
 
     @Test
-    void aMovedLockIsProlongedWhenItsHolderAsksAgain() {
+    void aMovedLockIsProlongedWhenItsHolderRetries() {
         assertThat(held(backend::acquire, claim).token()).isEqualTo(grant.token());
         assertThat(lasts()).isGreaterThan(LEFT);
     }

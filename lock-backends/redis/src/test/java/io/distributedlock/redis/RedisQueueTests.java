@@ -30,7 +30,7 @@ class RedisQueueTests extends AbstractRedisTests {
 
     @Test
     @Tag("faults")
-    void aClaimThatAsksAgainAfterAFailureKeepsItsPlace() {
+    void aClaimThatRetriesAfterAFailureKeepsItsPlace() {
         LockClaim holder = claim("a", LONG, Duration.ZERO);
         held(two::acquire, holder);
         held(one::acquire, claim("opens the connections", LONG, LONG));
@@ -142,7 +142,7 @@ class RedisQueueTests extends AbstractRedisTests {
     }
 
     @Test
-    void aHandOffWithoutTheRightToPublishIsUndone() {
+    void aHandOffWithoutPermissionToPublishIsUndone() {
         redis.commands()
                 .aclSetuser(
                         "mute",

@@ -36,7 +36,7 @@ class RedisSentinelTests extends ClosingTests {
     private static final int REPLICAS = 2;
     private static final Duration LEASE = Duration.ofSeconds(15);
 
-    /** Also for a lock that was released while its server was cut off: it is free when its lease ends. */
+    /** Also for a lock that was released while its server was unreachable: it is free when its lease ends. */
     private static final Duration FAILOVER = Duration.ofMinutes(3);
 
     /** How the primary is lost. */

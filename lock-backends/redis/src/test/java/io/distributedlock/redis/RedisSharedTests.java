@@ -67,7 +67,7 @@ class RedisSharedTests extends AbstractRedisTests {
 
     @ParameterizedTest
     @ValueSource(ints = {2, MANY})
-    void aPlaceBesideOthersCostsTheSameForManyHolders(int others) {
+    void aSharedPlaceCostsTheSameForManyHolders(int others) {
         IntStream.range(0, others).forEach(i -> hold("a", 0));
         RedisCommandCounts before = redis.counts();
 
@@ -95,7 +95,7 @@ class RedisSharedTests extends AbstractRedisTests {
     }
 
     @Test
-    void aReleasedPlaceIsKeptForItsTimeBesideOthers() {
+    void aReleasedPlaceIsKeptForItsTimeAmongOtherHolders() {
         LockClaim first = hold("a", 2);
         LockClaim second = hold("a", 2);
 
@@ -174,7 +174,7 @@ class RedisSharedTests extends AbstractRedisTests {
     }
 
     @Test
-    void aRequestThatArrivesAfterItsReleaseGetsNoPlaceBesideOthers() {
+    void aRequestThatArrivesAfterItsReleaseGetsNoSharedPlace() {
         LossyClient client = closedAfterTheTest(new LossyClient(redis));
         hold("a", 0);
         LockClaim withdrawn = shared("a", 0);

@@ -26,7 +26,7 @@ final class BackendCalls {
         return LockClaim.exclusive(name, UUID.randomUUID().toString(), LONG, WHO);
     }
 
-    /** Returns a claim beside other shared ones that does not wait. */
+    /** Returns a shared claim that does not wait. */
     static LockClaim shared(String name) {
         return claim(name).shared(0);
     }
@@ -45,7 +45,7 @@ final class BackendCalls {
         return get(backend.release(claim, Duration.ZERO));
     }
 
-    /** Looks every 10 ms: most of what tests wait for comes within a few. */
+    /** Polls every 10 ms: most of what tests wait for comes within a few. */
     static ConditionFactory await() {
         return Awaitility.await()
                 .atMost(Duration.ofSeconds(30))

@@ -86,7 +86,7 @@ class ZooKeeperHealthTests {
     }
 
     @Test
-    void aMissingRightToCreateIsNamed() throws Exception {
+    void aMissingPermissionToCreateIsNamed() throws Exception {
         try (ApplicationClient owner = ApplicationClient.started(server.address(), "")) {
             owner.curator()
                     .create()
@@ -102,7 +102,7 @@ class ZooKeeperHealthTests {
 
     @Test
     @Tag("timing")
-    void aMissingRightToDeleteIsNamedAndLeavesOneNodeAfterManyHealthChecks() throws Exception {
+    void aMissingPermissionToDeleteIsNamedAndLeavesOneNodeAfterManyHealthChecks() throws Exception {
         try (ApplicationClient client = ApplicationClient.allowed(server.address(), Perms.READ | Perms.CREATE)) {
             ZooKeeperLockBackend careless = new ZooKeeperLockBackend(client.curator(), "/careless", namespace);
 

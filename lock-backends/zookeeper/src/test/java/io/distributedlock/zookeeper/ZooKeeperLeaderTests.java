@@ -30,7 +30,7 @@ class ZooKeeperLeaderTests {
     static final ZooKeeperEnsembleExtension ensemble = new ZooKeeperEnsembleExtension(3);
 
     @Test
-    void aLeaseEndsBeforeItsSessionAlsoAtALeaderThatIsCutOff() throws Exception {
+    void aLeaseEndsBeforeItsSessionAlsoAtALeaderThatIsPartitioned() throws Exception {
         awaitEnsemble();
         int leader = ensemble.leader().orElseThrow();
         try (ZooKeeperLockBackend one = backend(ensemble.connectString(leader));

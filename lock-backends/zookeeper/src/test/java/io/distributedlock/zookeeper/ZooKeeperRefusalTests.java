@@ -69,7 +69,7 @@ class ZooKeeperRefusalTests {
 
     @ParameterizedTest
     @ValueSource(ints = {Perms.READ | Perms.DELETE, Perms.CREATE | Perms.DELETE, Perms.DELETE})
-    void aMissingRightIsNamed(int permissions) throws Exception {
+    void aMissingPermissionIsNamed(int permissions) throws Exception {
         try (ApplicationClient owner = ApplicationClient.started(server.address(), "");
                 ZooKeeperLockBackend backend = backend(server.address())) {
             owner.curator().create().creatingParentsIfNeeded().forPath(base);

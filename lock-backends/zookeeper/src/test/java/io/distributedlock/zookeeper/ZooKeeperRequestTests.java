@@ -247,7 +247,7 @@ class ZooKeeperRequestTests {
     }
 
     @Test
-    void aLockIsHandedOnWithoutTheRightToWrite() throws Exception {
+    void aLockIsHandedOffWithoutPermissionToWrite() throws Exception {
         try (ApplicationClient client =
                 ApplicationClient.allowed(server.address(), Perms.READ | Perms.CREATE | Perms.DELETE)) {
             ZooKeeperLockBackend careful = new ZooKeeperLockBackend(client.curator(), "/locks", namespace);

@@ -81,7 +81,7 @@ class RedisQuorumFaultTests extends ClosingTests {
     }
 
     @Test
-    void aMinorityThatIsCutOffChangesNothing() {
+    void aMinorityThatIsPartitionedChangesNothing() {
         LockClaim before = claim("a", LONGEST_LEASE, Duration.ZERO);
         LockGrant grant = held(one::acquire, before);
 

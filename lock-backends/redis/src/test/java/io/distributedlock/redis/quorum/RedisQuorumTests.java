@@ -130,7 +130,7 @@ class RedisQuorumTests extends ClosingTests {
         CompletableFuture<Optional<LockGrant>> next = waiting.acquire(claim("a", LONG, LONG));
 
         proxy.breakDown();
-        pass(Duration.ofMillis(1500)); // it asks again all the time, and withdraws what it offered
+        pass(Duration.ofMillis(1500)); // it retries all the time, and withdraws what it offered
         proxy.mend();
         await().ignoreExceptions().until(() -> waiting.check().join().findings().isEmpty());
         holding.release(first, Duration.ZERO).join();

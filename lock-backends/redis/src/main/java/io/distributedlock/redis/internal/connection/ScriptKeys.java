@@ -21,7 +21,7 @@ public record ScriptKeys(String lock, String queue, String slotToken, String nam
     /**
      * Returns the keys followed by a holder's tombstone.
      *
-     * @param holder as it is stored
+     * @param holder the encoded holder id
      */
     public String[] withTombstone(String holder) {
         return new String[] {lock, queue, slotToken, nameToken, holders, leases, tombstone(holder)};
@@ -30,7 +30,7 @@ public record ScriptKeys(String lock, String queue, String slotToken, String nam
     /**
      * Names the key that marks a claim as withdrawn.
      *
-     * @param holder as it is stored
+     * @param holder the encoded holder id
      */
     public String tombstone(String holder) {
         return lock + ":gone:" + holder;

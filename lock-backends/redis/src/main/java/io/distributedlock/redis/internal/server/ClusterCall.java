@@ -67,7 +67,7 @@ final class ClusterCall<T> {
     private CompletableFuture<T> follow(RedisURI server, Throwable error) {
         Redirect redirect = Redirect.of(error);
         if (redirect == null || ++redirects > MAX_REDIRECTS) {
-            topology.refresh(); // the slot may have got another server
+            topology.refresh(); // the slot may have moved
             return CompletableFuture.failedFuture(error);
         }
         RedisURI other = ClusterTopology.sibling(server, redirect.host(), redirect.port());

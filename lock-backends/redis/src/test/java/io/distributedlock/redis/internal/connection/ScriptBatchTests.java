@@ -232,7 +232,7 @@ class ScriptBatchTests extends AbstractRedisTests {
     }
 
     @Test
-    void aQueueIsNoticedBesideTheTokenOfAnEarlierVersion() {
+    void aQueueIsNoticedAlongsideTheTokenOfAnEarlierVersion() {
         granted(claim("a", LONG, LONG));
         LockClaim waiter = claim("a", LONG, LONG);
         sent(waiter);
@@ -275,7 +275,7 @@ class ScriptBatchTests extends AbstractRedisTests {
     }
 
     @Test
-    void aClaimThatAsksAgainGetsTheSameGrant() {
+    void aClaimThatRetriesGetsTheSameGrant() {
         LockClaim claim = claim("a", LONG, LONG);
         ScriptBatch alone = new ScriptBatch(new AtomicBoolean(true));
         CompletableFuture<Object> first = claimed(alone, claim);

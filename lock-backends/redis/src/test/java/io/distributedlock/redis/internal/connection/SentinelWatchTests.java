@@ -160,7 +160,7 @@ class SentinelWatchTests extends ClosingTests {
             assertThroughout(
                     Duration.ofSeconds(3),
                     () -> assertThat(List.of(byAll, byOne)).allMatch(StatefulRedisConnection::isOpen));
-            await("Sentinels that were set up anew")
+            await("Sentinels that were reinstalled")
                     .atMost(Duration.ofMinutes(1))
                     .until(() -> !byOne.isOpen());
             assertThat(byAll.isOpen()).isTrue();
@@ -180,22 +180,22 @@ class SentinelWatchTests extends ClosingTests {
         ConnectionProvider provider = provider(uri);
         assertThat(portOfNextConnection(provider)).isEqualTo(port(primary));
         try {
-            changeRights("-sentinel|masters");
+            changePermissions("-sentinel|masters");
             await().until(() -> portOfNextConnection(provider) == port(other));
             StatefulRedisConnection<String, String> found = provider.connect();
 
-            changeRights("+sentinel|masters");
+            changePermissions("+sentinel|masters");
 
             await().until(() -> !found.isOpen());
             assertThat(portOfNextConnection(provider)).isEqualTo(port(primary));
         } finally {
-            changeRights("+sentinel|masters");
+            changePermissions("+sentinel|masters");
             monitor(0, primary);
         }
     }
 
-    /** Without the right to list primaries, only a search for one of them gets a reply. */
-    private void changeRights(String rule) {
+    /** Without permission to list primaries, only a search for one of them gets a reply. */
+    private void changePermissions(String rule) {
         for (String sentinel : SERVERS.uris().subList(SERVERS_OF_DATA, 2 * SERVERS_OF_DATA)) {
             CommandArgs<String, String> user = new CommandArgs<>(StringCodec.UTF8)
                     .add("SETUSER")

@@ -110,7 +110,7 @@ class RedisHealthCheckTests extends AbstractRedisTests {
     }
 
     @Test
-    void aUserWithoutAdminRightsCanLockAndGetsNoFindings() {
+    void aUserWithoutAdminPermissionsCanLockAndGetsNoFindings() {
         redis.commands().configSet("appendonly", "no");
         redis.commands()
                 .aclSetuser(
@@ -135,7 +135,7 @@ class RedisHealthCheckTests extends AbstractRedisTests {
 
     @Test
     @Tag("faults")
-    void theDocumentedRightsAreEnoughToPassLocksOn() throws IOException {
+    void theDocumentedPermissionsAreEnoughToPassLocksOn() throws IOException {
         redis.commands()
                 .aclSetuser(
                         "narrow",
