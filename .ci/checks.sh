@@ -51,7 +51,7 @@ expect_no_installed_server() { # JOURNAL
 # Prints "product version" for each version that the table in docs/backends.md calls tested. TestedVersionsTests checks the two that
 # run inside the JVM.
 documented_versions() {
-  sed -n '/^## Which versions/,/^## [^W]/p' docs/backends.md |
+  sed -n '/^## Supported versions/,/^## /p' docs/backends.md |
     awk -F' *[|] *' '$4 ~ /^[0-9]/ && $2 != "ZooKeeper" && $2 != "H2" { n = split($4, all, ", "); for (i = 1; i <= n; i++) print $2, all[i] }'
 }
 
