@@ -133,7 +133,9 @@ final class Failures {
                                 name,
                                 Durations.format(LockRequest.MAX_DURATION),
                                 Durations.format(time),
-                                tooLong ? "extend it again before that time expires" : "to release the lock, close the lease"));
+                                tooLong
+                                        ? "extend it again before that time expires"
+                                        : "to release the lock, close the lease"));
     }
 
     static void checkNote(String name, String text) {

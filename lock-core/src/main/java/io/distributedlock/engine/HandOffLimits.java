@@ -22,9 +22,8 @@ record HandOffLimits(int times, Duration time) {
                     "localHandOffs must be between 0 and %d, but was %d".formatted(MAX_TIMES, times));
         }
         if (time.isNegative() || time.compareTo(MAX_TIME) > 0) {
-            throw new IllegalArgumentException(
-                    "localHandOffTime must be between 0 and %s, but was %s"
-                            .formatted(Durations.format(MAX_TIME), Durations.format(time)));
+            throw new IllegalArgumentException("localHandOffTime must be between 0 and %s, but was %s"
+                    .formatted(Durations.format(MAX_TIME), Durations.format(time)));
         }
     }
 }

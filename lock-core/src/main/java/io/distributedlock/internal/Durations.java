@@ -16,7 +16,8 @@ public final class Durations {
         if (duration.isZero()) {
             return "0s";
         }
-        if (duration.toNanosPart() == 0 || Math.abs(seconds) >= Long.MAX_VALUE / 1_000_000_000) { // too long for nanoseconds
+        if (duration.toNanosPart() == 0
+                || Math.abs(seconds) >= Long.MAX_VALUE / 1_000_000_000) { // too long for nanoseconds
             int unit = 0;
             while (seconds % SECONDS_PER_UNIT[unit] != 0) {
                 unit++;
@@ -24,7 +25,9 @@ public final class Durations {
             return seconds / SECONDS_PER_UNIT[unit] + UNITS.substring(unit, unit + 1);
         }
         long nanos = duration.toNanos();
-        return nanos % 1_000_000 == 0 ? nanos / 1_000_000 + "ms" : nanos % 1_000 == 0 ? nanos / 1_000 + "us" : nanos + "ns";
+        return nanos % 1_000_000 == 0
+                ? nanos / 1_000_000 + "ms"
+                : nanos % 1_000 == 0 ? nanos / 1_000 + "us" : nanos + "ns";
     }
 
     /** Formats a measured time: cut to milliseconds, and to seconds from ten seconds on. */

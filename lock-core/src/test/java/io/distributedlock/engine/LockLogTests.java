@@ -75,9 +75,7 @@ class LockLogTests extends EngineFixture {
 
         time.pass(ofMillis(100));
 
-        assertThat(lines())
-                .containsExactly(
-                        "Waiting for lock 'order:42', for 3000 ms at most: holder not known yet");
+        assertThat(lines()).containsExactly("Waiting for lock 'order:42', for 3000 ms at most: holder not known yet");
         waiting.cancel(true);
         backend.line = Line.UP;
     }

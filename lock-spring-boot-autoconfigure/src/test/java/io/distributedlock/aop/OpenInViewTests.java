@@ -26,8 +26,7 @@ import org.springframework.transaction.annotation.Transactional;
 @Isolated
 class OpenInViewTests {
 
-    private static final String WARNING =
-            "JPA does not reload entities that the same web request has already loaded";
+    private static final String WARNING = "JPA does not reload entities that the same web request has already loaded";
 
     static class Correct {
         @Transactional

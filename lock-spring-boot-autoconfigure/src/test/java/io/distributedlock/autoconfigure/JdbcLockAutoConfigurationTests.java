@@ -208,7 +208,8 @@ class JdbcLockAutoConfigurationTests {
                 .withBean("opaque", DataSource.class, () -> new Opaque(new SimpleDriverDataSource()))
                 .run(context -> assertThat(context)
                         .getFailure()
-                        .hasStackTraceContaining("the bean 'opaque' (Opaque) does not expose the address of its database")
+                        .hasStackTraceContaining(
+                                "the bean 'opaque' (Opaque) does not expose the address of its database")
                         .hasStackTraceContaining("@LockClient"));
     }
 

@@ -80,15 +80,19 @@ final class ZooKeeperHealthCheck {
         List<String> findings = new ArrayList<>();
         Duration requested = connection.requestedSessionTimeout();
         if (requested != null && !requested.equals(negotiated)) {
-            findings.add("A session timeout of %s was requested, but the server granted %s; change it or the server's %s"
-                    .formatted(
-                            Durations.format(requested),
-                            Durations.format(negotiated),
-                            requested.compareTo(negotiated) > 0 ? "maxSessionTimeout" : "minSessionTimeout"));
+            findings.add(
+                    "A session timeout of %s was requested, but the server granted %s; change it or the server's %s"
+                            .formatted(
+                                    Durations.format(requested),
+                                    Durations.format(negotiated),
+                                    requested.compareTo(negotiated) > 0 ? "maxSessionTimeout" : "minSessionTimeout"));
         }
         if (negotiated.compareTo(SHORT_SESSION) < 0) {
             findings.add("A session timeout of %s is short: a pause of %s loses all locks; use %s or more"
-                    .formatted(Durations.format(negotiated), Durations.approximately(SessionProof.worth(negotiated)), Durations.format(SHORT_SESSION)));
+                    .formatted(
+                            Durations.format(negotiated),
+                            Durations.approximately(SessionProof.worth(negotiated)),
+                            Durations.format(SHORT_SESSION)));
         }
         return findings;
     }

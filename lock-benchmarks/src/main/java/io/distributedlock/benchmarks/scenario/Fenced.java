@@ -84,9 +84,9 @@ record Fenced(String name, Database database) implements Scenario {
                 METHODS.get(method),
                 Map.of(
                         Metric.RATIO_TO_TRANSACTIONAL,
- Interleaved.ratio(rounds, TRANSACTIONAL, method),
+                        Interleaved.ratio(rounds, TRANSACTIONAL, method),
                         Metric.RATIO_TO_LOCKED,
- Interleaved.ratio(rounds, LOCKED, method),
+                        Interleaved.ratio(rounds, LOCKED, method),
                         Metric.P50_MICROS,
                         Statistics.of(
                                 rounds.stream().map(micros -> micros[method]).toList())),

@@ -9,7 +9,8 @@ import org.springframework.core.annotation.Order;
  * be bound.
  */
 @Order(0)
-public final class InvalidLockConfigurationFailureAnalyzer extends AbstractFailureAnalyzer<InvalidLockConfigurationException> {
+public final class InvalidLockConfigurationFailureAnalyzer
+        extends AbstractFailureAnalyzer<InvalidLockConfigurationException> {
 
     @Override
     protected FailureAnalysis analyze(Throwable rootFailure, InvalidLockConfigurationException cause) {

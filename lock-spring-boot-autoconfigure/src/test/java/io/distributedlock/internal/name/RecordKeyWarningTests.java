@@ -76,8 +76,8 @@ class RecordKeyWarningTests {
                     .anyMatch(line -> line.contains("Declared.joined(Order) ") && line.contains("'#{#order.id}'"))
                     .anyMatch(line -> line.contains("Declared.identified(OrderId) ") && line.contains("'#{#p0.value}'"))
                     .anyMatch(line -> line.contains("Declared.many(List) ") && line.contains("'#{#orders.![id]}'"))
-                    .anyMatch(line -> line.contains("Declared.ofAProperty(Cart) ")
-                            && line.contains("'#{#cart.orders.![id]}'"));
+                    .anyMatch(line ->
+                            line.contains("Declared.ofAProperty(Cart) ") && line.contains("'#{#cart.orders.![id]}'"));
             bean.one(order);
             assertThat(output.getOut().lines().filter(line -> line.contains(WARNING)))
                     .hasSize(6);

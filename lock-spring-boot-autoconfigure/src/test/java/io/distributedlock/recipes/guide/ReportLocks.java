@@ -13,7 +13,9 @@ public class ReportLocks {
 
     @Bean(defaultCandidate = false)
     RedisLockBackend reportStore(@Value("${reports.redis-url}") String url) {
-        return RedisLockBackend.builder(RedisURI.create(url)).namespace("reports").build();
+        return RedisLockBackend.builder(RedisURI.create(url))
+                .namespace("reports")
+                .build();
     }
 
     @Bean(defaultCandidate = false)

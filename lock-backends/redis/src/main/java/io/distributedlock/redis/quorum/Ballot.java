@@ -36,7 +36,8 @@ final class Ballot {
      * @param replies one for each node
      * @param splitVoteTimeout how long to wait for the remaining nodes once a majority has replied without agreeing
      */
-    static CompletableFuture<Votes> count(List<CompletableFuture<String>> replies, Duration splitVoteTimeout, Alarms alarms) {
+    static CompletableFuture<Votes> count(
+            List<CompletableFuture<String>> replies, Duration splitVoteTimeout, Alarms alarms) {
         Ballot ballot = new Ballot(replies.size(), splitVoteTimeout, alarms);
         replies.forEach(reply -> reply.whenComplete(ballot::add));
         return ballot.result;
@@ -49,7 +50,8 @@ final class Ballot {
             if (reply != null) {
                 replies.add(reply);
             } else {
-                failures.add(Causes.unwrap(failure == null ? new RedisException("A node sent an empty reply") : failure));
+                failures.add(
+                        Causes.unwrap(failure == null ? new RedisException("A node sent an empty reply") : failure));
             }
             votes = new Votes(majority, List.copyOf(replies));
             failed = failures.size();

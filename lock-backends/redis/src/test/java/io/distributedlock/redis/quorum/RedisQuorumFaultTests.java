@@ -91,9 +91,7 @@ class RedisQuorumFaultTests extends ClosingTests {
         assertThat(two.acquire(claim("a", LONGEST_LEASE, Duration.ZERO)).join()).isEmpty();
         assertThat(one.release(before, Duration.ZERO).join()).isTrue();
         held(two::acquire, claim("a", LONGEST_LEASE, Duration.ZERO));
-        assertThat(one.check().join().findings())
-                .hasSize(2)
-                .allMatch(finding -> finding.contains("is unavailable"));
+        assertThat(one.check().join().findings()).hasSize(2).allMatch(finding -> finding.contains("is unavailable"));
     }
 
     @Test
@@ -137,8 +135,7 @@ class RedisQuorumFaultTests extends ClosingTests {
         assertThat(one.acquire(claim("a", LONGEST_LEASE, Duration.ZERO)))
                 .failsWithin(PATIENCE)
                 .withThrowableThat()
-                .withMessageContaining(
-                        "may have restarted recently and lost locks: it can vote in");
+                .withMessageContaining("may have restarted recently and lost locks: it can vote in");
     }
 
     @Test
