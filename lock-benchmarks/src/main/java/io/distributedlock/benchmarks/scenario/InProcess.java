@@ -25,8 +25,7 @@ record InProcess(String name) implements Scenario {
 
     @Override
     public String description() {
-        return "Within one process, by JMH: the proxy of an annotated method, a hand-off between two threads, the check of a"
-                + " lease. The store is memory. Average time of one thread's operation, min and max in the CSV are its 99.9 % interval.";
+        return "Calls per second of one thread with the in-memory store, by JMH: with and without the annotation, metrics and spans.";
     }
 
     @Override
@@ -50,12 +49,11 @@ record InProcess(String name) implements Scenario {
 
     private static Row row(RunResult run) {
         Result<?> result = run.getPrimaryResult();
-        double score = result.getScore();
-        double error = Double.isNaN(result.getScoreError()) ? 0 : result.getScoreError();
+        double perSecond = 1e9 / result.getScore();
         String benchmark = run.getParams().getBenchmark();
         return new Row(
                 benchmark.substring(benchmark.lastIndexOf('.', benchmark.lastIndexOf('.') - 1) + 1),
-                Map.of(Metric.NANOS, new Statistics(score, score - error, score + error)),
+                Map.of(Metric.PER_SECOND, new Statistics(perSecond, perSecond, perSecond)),
                 0,
                 "");
     }
