@@ -3,6 +3,7 @@ package io.distributedlock.compatibility;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
+import japicmp.model.AccessModifier;
 import japicmp.model.JApiBehavior;
 import japicmp.model.JApiChangeStatus;
 import japicmp.model.JApiClass;
@@ -71,7 +72,14 @@ final class Breaks {
                                 type.getConstructors(),
                                 type.getMethods(),
                                 type.getFields())
-                        .flatMap(List::stream);
+                        .<JApiCompatibility>flatMap(List::stream)
+                        .filter(element -> !wasPackagePrivate(element));
+    }
+
+    /** japicmp reports the removal of such a constructor, although no program can call it. */
+    private static boolean wasPackagePrivate(JApiCompatibility element) {
+        return element instanceof JApiBehavior member
+                && member.getAccessModifier().getOldModifier().orElse(null) == AccessModifier.PACKAGE_PROTECTED;
     }
 
     private static Stream<String> breaks(JApiClass type, JApiCompatibility element) {
