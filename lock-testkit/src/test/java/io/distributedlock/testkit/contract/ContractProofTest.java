@@ -66,6 +66,7 @@ class ContractProofTest {
                         "countsAgainstTheOwnNumber",
                         "forgetsCallersThatGaveUp",
                         "getsAPermitBackFromAnyThread",
+                        "keepsACrowdOutOfTheStore",
                         "letsInAsManyAsPermits"));
     }
 

@@ -86,6 +86,7 @@ enum Flaw {
             FlawedOwnership::notesWithoutTokenCheck,
             "isFencedByAReader",
             "isFencedByTheNextNote",
+            "isFencedWithoutText",
             "laterHolderWinsARace?",
             "laterHolderWinsWithASlowWriter",
             "outlivesTheLock"),
@@ -118,6 +119,7 @@ enum Flaw {
             "rangesDoNotOverlap",
             "renewalComparesTheToken",
             "renewsManyReaders",
+            "reservesRangesOfTokens",
             "showsAllHolders?"),
     WITHDRAWAL_LEAVES_THE_QUEUE_ENTRY(
             FlawedQueues::withdrawalLeavesTheQueueEntry,
