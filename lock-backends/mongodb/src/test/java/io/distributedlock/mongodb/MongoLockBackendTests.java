@@ -8,10 +8,12 @@ import com.mongodb.MongoClientSettings;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
+import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.Updates;
 import io.distributedlock.Lease;
 import io.distributedlock.LockRequest;
 import io.distributedlock.engine.LockEngine;
+import io.distributedlock.spi.support.LockTrial;
 import io.distributedlock.testserver.MongoDbServerExtension;
 import java.time.Instant;
 import java.util.Date;
@@ -123,7 +125,9 @@ class MongoLockBackendTests {
 
             shop.deleteUnused();
 
-            assertThat(documents.distinct("_id.lock", String.class)).containsExactlyInAnyOrder("old\nnote", "new");
+            // The engine's startup check takes a lock in the background.
+            assertThat(documents.distinct("_id.lock", Filters.ne("_id.lock", LockTrial.SHARED_NAME), String.class))
+                    .containsExactlyInAnyOrder("old\nnote", "new");
         }
     }
 }
