@@ -2,7 +2,7 @@ package io.distributedlock.engine;
 
 import io.distributedlock.Lease;
 import io.distributedlock.LeaseGroup;
-import io.distributedlock.internal.GroupRelease;
+import io.distributedlock.internal.lease.GroupRelease;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

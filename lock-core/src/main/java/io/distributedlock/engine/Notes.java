@@ -2,7 +2,7 @@ package io.distributedlock.engine;
 
 import io.distributedlock.LockMode;
 import io.distributedlock.LossReason;
-import io.distributedlock.internal.NoteTransactions;
+import io.distributedlock.internal.lease.NoteTransactions;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;

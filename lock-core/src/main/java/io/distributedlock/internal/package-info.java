@@ -1,4 +1,4 @@
-/** Shared by the packages of the core. Not part of the API. */
+/** Clocks, randomness and the duration format. Depends on no other package, and is not part of the API. */
 @NullMarked
 package io.distributedlock.internal;
 

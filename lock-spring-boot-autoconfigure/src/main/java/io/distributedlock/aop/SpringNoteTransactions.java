@@ -1,7 +1,7 @@
 package io.distributedlock.aop;
 
 import io.distributedlock.Lease;
-import io.distributedlock.internal.NoteTransactions;
+import io.distributedlock.internal.lease.NoteTransactions;
 import java.util.List;
 import org.springframework.core.Ordered;
 import org.springframework.transaction.support.TransactionSynchronization;

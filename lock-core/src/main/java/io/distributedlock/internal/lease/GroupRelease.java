@@ -1,4 +1,4 @@
-package io.distributedlock.internal;
+package io.distributedlock.internal.lease;
 
 import io.distributedlock.Lease;
 import io.distributedlock.ReleaseOutcome;
