@@ -51,7 +51,7 @@ class LockRequestTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"PT0S, 0s", "PT0.05S, 50ms", "PT0.0005S, 500000ns", "PT-1S, -1s", "P366D, 366d"})
+    @CsvSource({"PT0S, 0s", "PT0.05S, 50ms", "PT0.0005S, 500us", "PT-1S, -1s", "P366D, 366d"})
     void durationsInMessagesAreWrittenAsInProperties(Duration time, String shown) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> LockRequest.of("a").leaseTime(time))

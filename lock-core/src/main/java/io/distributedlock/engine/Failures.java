@@ -55,8 +55,8 @@ final class Failures {
     LockBackendException notAnswered(String name, String action, Duration waited) {
         return new LockBackendException(
                 name,
-                "Could not %s lock '%s' in %s: no reply within %d ms"
-                        .formatted(action, name, backend, waited.toMillis()),
+                "Could not %s lock '%s' in %s: no reply within %s"
+                        .formatted(action, name, backend, Durations.approximately(waited)),
                 null);
     }
 

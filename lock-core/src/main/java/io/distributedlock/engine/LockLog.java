@@ -7,6 +7,7 @@ import io.distributedlock.LockListener;
 import io.distributedlock.LockNotAcquiredException;
 import io.distributedlock.LockRequest;
 import io.distributedlock.ReleaseOutcome;
+import io.distributedlock.internal.Durations;
 import io.distributedlock.spi.LockBackend;
 import io.distributedlock.spi.support.Causes;
 import java.time.Duration;
@@ -36,15 +37,15 @@ final class LockLog implements LockListener {
     public void waiting(LockRequest request, @Nullable LockInfo lock) {
         Duration wait = Objects.requireNonNull(request.waitTime());
         String reason = lock == null ? "holder not known yet" : Failures.heldBy(lock);
-        log.debug("Waiting for lock '{}', for {} ms at most: {}", request.name(), wait.toMillis(), reason);
+        log.debug("Waiting up to {} for lock '{}': {}", Durations.format(wait), request.name(), reason);
     }
 
     @Override
     public void acquired(LeaseInfo lease, Duration waited) {
         log.debug(
-                "Acquired lock '{}' after {} ms with fencing token {}",
+                "Acquired lock '{}' after {} with fencing token {}",
                 lease.name(),
-                waited.toMillis(),
+                Durations.approximately(waited),
                 lease.fencingToken());
     }
 
@@ -55,7 +56,10 @@ final class LockLog implements LockListener {
             withHolder(
                     request.name(),
                     holder -> log.debug(
-                            "Did not acquire lock '{}' after {} ms: {}", request.name(), waited.toMillis(), holder));
+                            "Did not acquire lock '{}' after {}: {}",
+                            request.name(),
+                            Durations.approximately(waited),
+                            holder));
         } else {
             log.debug("{}", cause.getMessage());
         }
@@ -64,15 +68,15 @@ final class LockLog implements LockListener {
     @Override
     public void renewalFailed(LeaseInfo lease, Throwable cause) {
         log.debug(
-                "Could not renew lock '{}' yet, which expires in {} ms: {}",
+                "Could not renew lock '{}', which expires in {}: {}",
                 lease.name(),
-                lease.remaining().toMillis(),
+                Durations.approximately(lease.remaining()),
                 Causes.reasons(cause));
     }
 
     @Override
     public void released(LeaseInfo lease, Duration held, ReleaseOutcome outcome) {
-        log.debug("Released lock '{}' after {} ms: {}", lease.name(), held.toMillis(), outcome);
+        log.debug("Released lock '{}' after {}: {}", lease.name(), Durations.approximately(held), outcome);
     }
 
     private void withHolder(String name, Consumer<String> line) {

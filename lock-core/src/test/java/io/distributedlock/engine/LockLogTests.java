@@ -46,8 +46,8 @@ class LockLogTests extends EngineFixture {
 
         assertThat(lines())
                 .containsExactly(
-                        "Acquired lock 'order:42' after 0 ms with fencing token " + lease.fencingToken(),
-                        "Released lock 'order:42' after 250 ms: RELEASED");
+                        "Acquired lock 'order:42' after 0s with fencing token " + lease.fencingToken(),
+                        "Released lock 'order:42' after 250ms: RELEASED");
     }
 
     @Test
@@ -61,7 +61,7 @@ class LockLogTests extends EngineFixture {
         assertThat(lines())
                 .singleElement()
                 .satisfies(line -> assertThat(line)
-                        .startsWith("Waiting for lock 'order:42', for 3000 ms at most: held by application (")
+                        .startsWith("Waiting up to 3s for lock 'order:42': held by application (")
                         .contains(" since 20")
                         .endsWith("with fencing token " + lease.fencingToken()));
         lease.close();
@@ -75,7 +75,7 @@ class LockLogTests extends EngineFixture {
 
         time.pass(ofMillis(100));
 
-        assertThat(lines()).containsExactly("Waiting for lock 'order:42', for 3000 ms at most: holder not known yet");
+        assertThat(lines()).containsExactly("Waiting up to 3s for lock 'order:42': holder not known yet");
         waiting.cancel(true);
         backend.line = Line.UP;
     }
@@ -90,7 +90,7 @@ class LockLogTests extends EngineFixture {
             assertThat(lines())
                     .singleElement()
                     .satisfies(line -> assertThat(line)
-                            .startsWith("Did not acquire lock 'order:42' after 0 ms: held by application (")
+                            .startsWith("Did not acquire lock 'order:42' after 0s: held by application (")
                             .endsWith("with fencing token " + lease.fencingToken()));
         }
     }
@@ -107,8 +107,8 @@ class LockLogTests extends EngineFixture {
         assertThat(lines())
                 .first()
                 .asString()
-                .startsWith("Could not renew lock 'order:42' yet, which expires in ")
-                .endsWith(" ms: Connection refused");
+                .startsWith("Could not renew lock 'order:42', which expires in ")
+                .endsWith("ms: Connection refused");
         lease.close();
     }
 
@@ -141,7 +141,7 @@ class LockLogTests extends EngineFixture {
 
         stopped.close();
 
-        assertThat(lines()).first().isEqualTo("Shutdown waits up to 50 ms for locks in use: 1, among them 'order:42'");
+        assertThat(lines()).first().isEqualTo("Shutdown waits up to 50ms for locks in use: 1, among them 'order:42'");
         lease.close();
     }
 

@@ -44,7 +44,7 @@ class ShortenedLeaseTests extends EngineFixture {
                 .extracting(ILoggingEvent::getFormattedMessage)
                 .singleElement()
                 .asString()
-                .contains("order:#{#id}", "6000 ms instead of 15000 ms", "Test store at nowhere:1");
+                .contains("order:#{#id}", "6s instead of 15s", "Test store at nowhere:1");
     }
 
     @Test

@@ -80,7 +80,7 @@ class LockHealthIndicatorTests {
         assertThat(health.getDetails())
                 .containsExactly(
                         entry("backend", backend.description()),
-                        entry("error", "java.util.concurrent.TimeoutException: no reply within 2000 ms"));
+                        entry("error", "java.util.concurrent.TimeoutException: no reply within 2s"));
     }
 
     @Test

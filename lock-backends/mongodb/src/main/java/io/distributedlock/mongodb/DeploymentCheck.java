@@ -4,6 +4,7 @@ import com.mongodb.MongoClientSettings;
 import com.mongodb.MongoException;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoDatabase;
+import io.distributedlock.internal.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,10 +101,6 @@ final class DeploymentCheck {
         }
         return Optional.of(("held locks can be lost when the primary fails: the lease time is %s, and an election"
                         + " starts only after %s. Set lock.lease-time=%s")
-                .formatted(print(leaseTime), print(electionTimeout), print(needed)));
-    }
-
-    private static String print(Duration time) {
-        return time.toMillisPart() == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
+                .formatted(Durations.format(leaseTime), Durations.format(electionTimeout), Durations.format(needed)));
     }
 }

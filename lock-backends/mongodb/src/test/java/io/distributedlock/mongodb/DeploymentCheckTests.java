@@ -50,7 +50,7 @@ class DeploymentCheckTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"10000, 60s", "5000, 30s", "2600, 15600ms"})
+    @CsvSource({"10000, 1m", "5000, 30s", "2600, 15600ms"})
     void leaseTimeToSetFollowsTheElectionTimeout(int electionMillis, String leaseTime) {
         assertThat(findings("ddd", electionMillis, Duration.ofSeconds(15)))
                 .singleElement()
@@ -71,7 +71,7 @@ class DeploymentCheckTests {
                 .allMatch(finding -> finding.contains("clusterMonitor"))
                 .satisfiesExactly(
                         members -> assertThat(members).contains("3 voting members, 2 of them"),
-                        lease -> assertThat(lease).contains("lock.lease-time=60s"));
+                        lease -> assertThat(lease).contains("lock.lease-time=1m"));
     }
 
     @Test

@@ -106,7 +106,7 @@ class MongoReplicaSetTests {
             assertThat(defaults.check().get(1, TimeUnit.MINUTES).findings())
                     .singleElement()
                     .asString()
-                    .endsWith("Set lock.lease-time=60s");
+                    .endsWith("Set lock.lease-time=1m");
             // The next renewal is due when 34 s are left, so it falls into the election.
             Duration beforeRenewal = Duration.ofSeconds(42);
             await().atMost(LONG).until(() -> held.remaining().compareTo(beforeRenewal) < 0);
