@@ -197,7 +197,7 @@ final class JobInstance implements AutoCloseable {
         suffer(() -> {
             proxy.breakDown();
             pass(time);
-            proxy.mend();
+            proxy.restore();
         });
     }
 

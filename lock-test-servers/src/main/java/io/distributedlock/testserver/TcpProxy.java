@@ -81,7 +81,7 @@ public final class TcpProxy implements AutoCloseable {
     }
 
     /** New connections work again. */
-    public void mend() {
+    public void restore() {
         broken = false;
         forsaken = false;
     }

@@ -97,7 +97,7 @@ class EtcdFixture implements BackendFixture {
     public AutoCloseable silence() {
         proxy.breakDown();
         return () -> {
-            proxy.mend();
+            proxy.restore();
             await().atMost(Duration.ofSeconds(30))
                     .ignoreExceptions()
                     .until(() -> one.check().get(5, TimeUnit.SECONDS) != null);

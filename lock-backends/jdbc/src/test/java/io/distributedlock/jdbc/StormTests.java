@@ -109,7 +109,7 @@ class StormTests {
                         return true;
                     });
                 } finally {
-                    network.mend();
+                    network.restore();
                 }
             }
 

@@ -100,7 +100,7 @@ class ZooKeeperFaultTests {
 
         proxy.breakDown();
         release(two, holder);
-        proxy.mend();
+        proxy.restore();
 
         assertThat(get(waits)).isPresent();
     }
@@ -115,7 +115,7 @@ class ZooKeeperFaultTests {
             proxy.breakDown();
             // Curator does this by itself after a session timeout without a connection.
             client.curator().getZookeeperClient().reset();
-            proxy.mend();
+            proxy.restore();
             await().atMost(SESSION).until(() -> backend.session() != 0);
 
             assertThat(release(backend, claim)).isFalse();
@@ -143,7 +143,7 @@ class ZooKeeperFaultTests {
             assertThatThrownBy(() -> get(released)).cause().hasMessageContaining("not connected to ZooKeeper");
 
             assertThat(requests).hasValue(0);
-            proxy.mend();
+            proxy.restore();
             await().atMost(SESSION)
                     .untilAsserted(() -> assertThat(backend.claims()).isEqualTo(1));
             backend.close();
@@ -248,7 +248,7 @@ class ZooKeeperFaultTests {
                 }
                 return over;
             });
-            proxy.mend();
+            proxy.restore();
             lease.release();
         }
     }
@@ -393,7 +393,7 @@ class ZooKeeperFaultTests {
         for (int i = 0; i < 1000; i++) {
             callers.add(one.acquire(patient("caller:" + i)));
         }
-        proxy.mend();
+        proxy.restore();
 
         for (CompletableFuture<Optional<LockGrant>> caller : callers) {
             assertThat(get(caller)).isPresent();
@@ -413,7 +413,7 @@ class ZooKeeperFaultTests {
 
         proxy.breakDown();
         assertThatThrownBy(() -> get(waits)).cause().hasMessageContaining("not connected");
-        proxy.mend();
+        proxy.restore();
 
         await().atMost(SESSION.multipliedBy(2))
                 .until(() -> server.children("/locks/shop/a").size() == 1);

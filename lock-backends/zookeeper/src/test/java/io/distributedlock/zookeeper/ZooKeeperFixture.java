@@ -58,7 +58,7 @@ class ZooKeeperFixture implements BackendFixture {
         long session = one.session();
         proxy.breakDown();
         return () -> {
-            proxy.mend();
+            proxy.restore();
             awaitSessionAfter(session);
         };
     }

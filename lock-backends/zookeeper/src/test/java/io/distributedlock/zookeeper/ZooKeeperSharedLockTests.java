@@ -177,7 +177,7 @@ class ZooKeeperSharedLockTests {
 
         proxy.breakDown();
         release(one, writer);
-        proxy.mend();
+        proxy.restore();
 
         assertThat(get(reads)).isPresent();
     }

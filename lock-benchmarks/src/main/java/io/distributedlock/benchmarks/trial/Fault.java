@@ -27,7 +27,7 @@ enum Fault {
         void strike(Site site) {
             site.firstLink().breakDown();
             Pause.millis(3_000);
-            site.firstLink().mend();
+            site.firstLink().restore();
         }
     },
 
@@ -39,7 +39,7 @@ enum Fault {
 
         @Override
         void repair(Site site) {
-            site.firstLink().mend();
+            site.firstLink().restore();
         }
     },
 

@@ -105,7 +105,7 @@ class RedisQuorumFaultTests extends ClosingTests {
                 .withThrowableThat()
                 .withMessageContaining("No quorum: 3 of 5 Redis nodes are required, 3 are unavailable");
         assertThat(one.renew(List.of(grant)).join()).hasOnlyElementsOfType(Renewal.Unknown.class);
-        proxies.forEach(TcpProxy::mend);
+        proxies.forEach(TcpProxy::restore);
         Retry.untilReply(() -> one.acquire(claim("c", LONGEST_LEASE, LONGEST_LEASE)));
     }
 

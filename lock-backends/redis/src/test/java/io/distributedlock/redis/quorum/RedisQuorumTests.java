@@ -114,7 +114,7 @@ class RedisQuorumTests extends ClosingTests {
 
         proxy.breakDown();
         assertThat(backend.release(claim, Duration.ZERO).join()).isTrue();
-        proxy.mend();
+        proxy.restore();
 
         await().atMost(Duration.ofSeconds(20)) // its lease is longer
                 .untilAsserted(() -> assertThat(nodes.get(0).stored.leftovers()).isEmpty());
@@ -131,7 +131,7 @@ class RedisQuorumTests extends ClosingTests {
 
         proxy.breakDown();
         pass(Duration.ofMillis(1500)); // it retries all the time, and withdraws what it offered
-        proxy.mend();
+        proxy.restore();
         await().ignoreExceptions().until(() -> waiting.check().join().findings().isEmpty());
         holding.release(first, Duration.ZERO).join();
 
