@@ -1,5 +1,5 @@
-# Sourced by .ci/run. Checks on the journal that tests write (see lock-test-report), so that no test or server drops out unnoticed.
-# A line of it has four tab-separated fields: event, module, subject, detail.
+# Functions for .ci/run and .ci/install-servers. Most check the journal that tests write (see lock-test-report), so that
+# no test or server drops out unnoticed. A journal line has four tab-separated fields: event, module, subject, detail.
 
 fail() {
   echo "!! $*" >&2
