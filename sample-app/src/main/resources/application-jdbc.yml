@@ -1,3 +1,4 @@
-# No server at all: the locks are a table of the shop's own database. An instance that locks elsewhere must not share it.
+# Needs no server: the locks are in a table of the shop's database.
+# An instance that uses another lock store must not share that database.
 lock.backend: jdbc
 sample.data-directory: ./data/jdbc

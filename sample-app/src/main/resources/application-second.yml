@@ -1,2 +1,2 @@
-# A second instance beside the first: another port, the same data directory.
+# A second instance alongside the first: a different port, the same data directory.
 server.port: 8081

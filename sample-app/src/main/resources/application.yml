@@ -1,10 +1,10 @@
 spring:
   application.name: sample
-  # A file that several instances open: the first serves it to the others, and another one goes on when that dies.
+  # Instances share this file: the first serves it to the others, and another takes over if it dies.
   datasource.url: "jdbc:h2:file:${sample.data-directory}/shop;AUTO_SERVER=TRUE;WRITE_DELAY=0"
   sql.init:
     mode: always
-    # The second one has the locks of lock.backend=jdbc, which the laboratory offers beside the store of the shop.
+    # The second script creates the table for lock.backend=jdbc, which the laboratory offers as a second store.
     schema-locations: classpath:schema.sql,classpath:io/distributedlock/jdbc/schema-h2.sql
   # See MongoDbConfiguration.
   autoconfigure.exclude: org.springframework.boot.mongodb.autoconfigure.MongoAutoConfiguration
@@ -12,7 +12,7 @@ spring:
 
 lock:
   backend: zookeeper
-  # A file is no database in memory, where the tables would be made unasked.
+  # Tables are created automatically only in an in-memory database, and this one is a file.
   fencing.jdbc.initialize-schema: always
   jdbc.initialize-schema: always
 
@@ -20,10 +20,10 @@ sample:
   data-directory: ./data
   instance: ${server.port}
   report-cron: "0 0 2 * * *"
-  # Customers are reminded of unpaid orders, and each mail takes its time: long enough to kill the instance meanwhile.
+  # Reminders for unpaid orders. Each mail is slow enough to let you kill the instance during the job.
   reminder-cron: "0 * * * * *"
   reminder-takes: 2s
-  # How long an instance of the laboratory works under one lock.
+  # How long a laboratory instance works under one lock.
   laboratory.work-time: 2500ms
 
 server.port: 8080

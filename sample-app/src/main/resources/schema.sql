@@ -1,4 +1,4 @@
--- No constraint, version or condition here keeps two callers apart: that is the lock's work.
+-- No constraint, version column or conditional update guards against concurrent callers: only the lock does.
 create table if not exists orders (
   id bigint primary key,
   customer varchar(100) not null,

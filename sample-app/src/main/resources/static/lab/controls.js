@@ -1,13 +1,13 @@
-// What the visitor can do: buttons and keys become posts.
+// The visitor's controls: turns clicks and key presses into POST requests.
 
 import { STORES } from './words.js';
 
 const $ = id => document.getElementById(id);
-const TROUBLE = { p: 'stall', c: 'crash', x: 'cut' };
+const FAULTS = { p: 'stall', c: 'crash', x: 'cut' };
 const NEIGHBOUR = { ArrowDown: 'nextElementSibling', ArrowUp: 'previousElementSibling' };
 const MAX_INSTANCES = 12;
 
-/** Returns what shows instances and settings as the model has them. */
+/** Returns a function that updates the controls from the model's instances and settings. */
 export function controls(post, model) {
   const form = $('controls');
   const { who, store, kind, fence } = form.elements;
@@ -24,7 +24,7 @@ export function controls(post, model) {
   $('fewer').addEventListener('click', () => {
     if (staying().length < 2) return;
     const id = staying().at(-1);
-    model.instances.get(id).is = 'leaving';                        // so that the next click means the next instance
+    model.instances.get(id).is = 'leaving';                        // so that the next click removes the next instance
     post(`/instances/${id}/stop`);
   });
 
@@ -35,7 +35,7 @@ export function controls(post, model) {
   });
   $('instances').addEventListener('keydown', event => {
     const row = event.target.closest('[data-row]');
-    const action = TROUBLE[event.key.toLowerCase()];
+    const action = FAULTS[event.key.toLowerCase()];
     const neighbour = NEIGHBOUR[event.key];
     if (event.ctrlKey || event.metaKey || event.altKey || !(action || neighbour)) return;
     event.preventDefault();

@@ -1,4 +1,4 @@
-// Puts the page together: events go into the model, the log and the headline; each frame draws the picture.
+// Wires up the page: events update the model, the log and the headline; each frame redraws the timeline.
 
 import { Simulator } from './simulator.js';
 import { Live } from './live.js';
@@ -12,13 +12,13 @@ const $ = id => document.getElementById(id);
 const still = matchMedia('(prefers-reduced-motion: reduce)');
 const TRY = STEPS.length;                                          // the step after the story: the visitor's turn
 const MAX_LOG = 40;
-const NEWS = 9000;                                                 // ms after which a headline would no longer fit the picture
+const HEADLINE_TIME = 9000;                                        // ms after which a headline is out of date
 const ICONS = { stop: 'M5 3v10M11 3v10', run: 'M5 3l8 5-8 5z', again: 'M3.5 8a4.5 4.5 0 1 0 1.5-3.4M5 1.8v3h3' };
 const model = new Model();
-const live = new Live(hear);
+const live = new Live(onEvent);
 const timeline = new Timeline($('stage'), model);
 const update = controls(post, model);
-let source, step, playing, changed, newsUntil, newHolder;
+let source, step, playing, changed, headlineUntil, newHolder;
 
 function begin(next) {
   model.reset();
@@ -26,7 +26,7 @@ function begin(next) {
   source = next;
 }
 
-function hear(event) {
+function onEvent(event) {
   if (event.type === 'connected') {
     begin(live);
     return headline(...yourTurn(model.settings));
@@ -37,14 +37,14 @@ function hear(event) {
   model.apply(event);
   if (event.type === 'settings' || event.type === 'instance') changed = true;
   if (source !== live) return;
-  if (event.type === 'release' && event.holder === newHolder) newsUntil = event.at;
+  if (event.type === 'release' && event.holder === newHolder) headlineUntil = event.at;
   const words = event.type !== 'settings' ? describe(event, model)
     : describeChange({ ...event, storeReplies: true, ...before }, event);
   if (!words) return;
   log(words, event);
   if (words.weight < 2 || event.at < model.since) return;
   headline(words.what, words.why);
-  if (event.type !== 'settings') newsUntil = event.at + NEWS;
+  if (event.type !== 'settings') headlineUntil = event.at + HEADLINE_TIME;
   if (event.type === 'grant') newHolder = event.holder;
 }
 
@@ -61,7 +61,7 @@ function log({ tone, what, why }, { at }) {
 function headline(title, text) {
   $('now').firstChild.textContent = title;
   $('now').lastChild.textContent = text;
-  newsUntil = Infinity;
+  headlineUntil = Infinity;
   newHolder = undefined;
 }
 
@@ -89,17 +89,17 @@ function tell({ to, title, text }, from) {
   const time = still.matches ? to : from;
   if (!source || source === live || source.now > time) {
     begin();
-    source = new Simulator(hear, SCRIPT);
+    source = new Simulator(onEvent, SCRIPT);
   }
   source.advance(time);
   headline(title, text);
 }
 
-const isOver = () => source.now >= STEPS[step]?.to;
+const isStepComplete = () => source.now >= STEPS[step]?.to;
 
 function buttons() {
   [...$('steps').children].forEach((button, i) => { button.ariaCurrent = i === step ? 'step' : null; });
-  const [icon, label] = playing ? ['stop', 'Stop the picture'] : isOver() ? ['again', 'Show again'] : ['run', 'Run the picture'];
+  const [icon, label] = playing ? ['stop', 'Stop the picture'] : isStepComplete() ? ['again', 'Show again'] : ['run', 'Run the picture'];
   $('play').querySelector('path').setAttribute('d', ICONS[icon]);
   $('play').querySelector('span').textContent = label;
   $('play').hidden = Boolean(STEPS[step]?.isCode) || still.matches && step < TRY;
@@ -111,7 +111,7 @@ function buttons() {
 
 function toggle() {
   if ($('play').hidden) return;
-  if (!playing && isOver()) return go(step);
+  if (!playing && isStepComplete()) return go(step);
   playing = !playing;
   buttons();
 }
@@ -121,7 +121,7 @@ async function post(path, body) {
   buttons();
   const refusal = await live.post(path, body);
   if (refusal) headline('That did not work.', refusal);
-  changed = true;                                                  // controls show what is, not what was wanted
+  changed = true;                                                  // show the actual state, not the requested one
 }
 
 const write = (element, text) => { if (element.textContent !== text) element.textContent = text; };
@@ -143,22 +143,22 @@ let last = performance.now(), passed = 0;
 function frame(time) {
   if (playing) passed += Math.min(100, time - last);
   last = time;
-  if (passed > (still.matches ? 1000 : 0)) {                       // without motion, there is a new picture each second
+  if (passed > (still.matches ? 1000 : 0)) {                       // with reduced motion, redraws once per second
     source.advance(step < TRY ? Math.min(source.now + passed, STEPS[step].to) : source.now + passed);
     passed = 0;
   }
-  if (playing && isOver()) {                                       // the visitor reads on when ready
+  if (playing && isStepComplete()) {                               // the visitor continues when ready
     playing = false;
     buttons();
   }
-  if (source.now > newsUntil) headline(...yourTurn(model.settings));
+  if (source.now > headlineUntil) headline(...yourTurn(model.settings));
   if (model.settings.kind && !$('lab').hidden) draw(source.now);
   requestAnimationFrame(frame);
 }
 
 $('steps').innerHTML = STEPS.map(({ title }, i) => `<button type="button" title="${title}" aria-label="Step ${i + 1}: ${title}"><i></i></button>`).join('')
   + '<button type="button" class="try">Try it</button>';
-$('words').insertAdjacentHTML('beforeend',                         // unseen, they keep the room that the longest text needs
+$('words').insertAdjacentHTML('beforeend',                         // hidden copies reserve space for the longest text
   STEPS.map(({ title, text }) => `<div aria-hidden="true"><h2>${title}</h2><p>${text}</p></div>`).join(''));
 $('steps').addEventListener('click', ({ target }) => target !== $('steps') && go([...$('steps').children].indexOf(target.closest('button'))));
 $('back').addEventListener('click', () => go(step - 1));
@@ -170,7 +170,8 @@ addEventListener('keydown', event => {
   else if (event.key === 'ArrowLeft') go(step - 1);
   else if (event.key === ' ' && !event.target.closest('button')) { event.preventDefault(); toggle(); }
 });
-document.addEventListener('visibilitychange', () => document.hidden && live.disconnect());      // a browser has few connections to a server
+// Browsers limit the connections per server.
+document.addEventListener('visibilitychange', () => document.hidden && live.disconnect());
 
 const goToAddress = () => go(location.hash === '#try' ? TRY : (parseInt(location.hash.slice(1)) || 1) - 1);
 addEventListener('hashchange', goToAddress);

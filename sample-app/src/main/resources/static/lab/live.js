@@ -1,29 +1,29 @@
-// The events of the server's real instances. They wait here until the page shows them.
+// Receives the events of the server's real instances, and buffers them until the page shows them.
 
 const MAX_WAITING = 3000;
 const RETRY = 3000;
 
 export class Live {
   now = 0;
-  #hear;
+  #onEvent;
   #events = [];
   #stream;
-  #isAway = false;
+  #isDisconnected = false;
 
-  constructor(hear) { this.#hear = hear; }
+  constructor(onEvent) { this.#onEvent = onEvent; }
 
   /** The first visitor starts the instances, which takes some seconds. */
   connect() {
     if (this.#stream) return;
     const stream = this.#stream = new EventSource('/lab/events');
     this.now = 0;
-    stream.onopen = () => { this.#isAway = false; this.#events = [{ type: 'connected' }]; };
+    stream.onopen = () => { this.#isDisconnected = false; this.#events = [{ type: 'connected' }]; };
     stream.onmessage = ({ data }) => {
       this.#events.push(JSON.parse(data));
-      if (this.#events.length > MAX_WAITING) this.disconnect();           // paused for long
+      if (this.#events.length > MAX_WAITING) this.disconnect();           // playback was paused for too long
     };
     stream.onerror = () => {
-      this.#isAway = true;
+      this.#isDisconnected = true;
       this.#events.push({ type: 'disconnected' });
       if (stream.readyState === EventSource.CLOSED) setTimeout(() => this.#stream === stream && (this.disconnect(), this.connect()), RETRY);
     };
@@ -35,20 +35,20 @@ export class Live {
     this.#events = [];
   }
 
-  /** Shows what has happened. Called for each frame, unless the visitor has stopped the picture. */
+  /** Delivers the buffered events. Called for each frame, unless the visitor has paused playback. */
   advance(time) {
     this.connect();
-    if (!this.#isAway) this.now = Math.max(time, this.#events.at(-1)?.at ?? 0);
-    this.#events.splice(0).forEach(this.#hear);
+    if (!this.#isDisconnected) this.now = Math.max(time, this.#events.at(-1)?.at ?? 0);
+    this.#events.splice(0).forEach(this.#onEvent);
   }
 
-  /** Returns why the server refused it, if it did. */
+  /** Returns the error message if the request failed. */
   async post(path, body = {}) {
     try {
       const headers = { 'Content-Type': 'application/json' };
       const response = await fetch(`/lab${path}`, { method: 'POST', headers, body: JSON.stringify(body) });
-      const answer = await response.text();                               // unread, it counts as cancelled
-      return response.ok ? undefined : JSON.parse(answer).detail;
+      const text = await response.text();                               // a response that is not read counts as cancelled
+      return response.ok ? undefined : JSON.parse(text).detail;
     } catch {
       return 'The sample does not reply.';
     }

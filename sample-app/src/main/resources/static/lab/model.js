@@ -1,17 +1,17 @@
-// What the events add up to: instances, claims and writes, as the picture and the log need them.
+// The state built from the events: instances, claims and writes, for the timeline and the log.
 
 export class Model {
   constructor() { this.reset(); }
 
   reset() {
-    this.instances = new Map();   // id → { id, is, spells: [{ is, from, to }] }
+    this.instances = new Map();   // id → { id, is, periods: [{ is, from, to }] }
     this.claims = new Map();      // holder → { holder, instance, mode, from, granted, token, until, work, renewals, failures, after, to, end }
     this.writes = [];
     this.settings = {};
     this.fencedSince = undefined;
     this.seen = 0;                // the latest token
     this.stock = undefined;
-    this.since = undefined;       // when the first event happened; what comes with an earlier time is the past
+    this.since = undefined;       // the time of the first event; events with an earlier time are replayed history
   }
 
   apply(event) {
@@ -30,7 +30,7 @@ export class Model {
   }
 
   #settings(event) {
-    const since = this.settings.kind ? event.at : 0;             // the first settings are those of the past, too
+    const since = this.settings.kind ? event.at : 0;             // the first settings also apply to the history
     this.settings = event;
     this.fencedSince = this.fenced ? this.fencedSince ?? since : undefined;
   }
@@ -58,38 +58,38 @@ export class Model {
   }
 
   #instance({ at, instance: id, is }) {
-    const known = this.instances.get(id) ?? { id, spells: [] };
-    const open = known.spells.at(-1);
+    const known = this.instances.get(id) ?? { id, periods: [] };
+    const open = known.periods.at(-1);
     if (open) open.to ??= at;
     if (is === 'crashed' || is === 'gone') this.#end(id, at, is);
     if (is === 'gone') return void this.instances.delete(id);
-    if (is !== 'up') known.spells.push({ is, from: at });
+    if (is !== 'up') known.periods.push({ is, from: at });
     this.instances.set(id, Object.assign(known, { is }));
   }
 
-  /** A fence admits one holder: there is none for a semaphore, and none without a lock. */
+  /** A fence needs an exclusive holder, so it does not apply to a semaphore or without a lock. */
   get fenced() { return this.settings.fence && /EXCLUSIVE|SHARED/.test(this.settings.kind); }
 
-  /** The claim that an instance has under way. */
+  /** The instance's active claim. */
   current(id) { return [...this.claims.values()].findLast(claim => claim.instance === id && !claim.to); }
 
-  /** When the store took the lock back, or will. */
+  /** When the lock ended, or will end, in the store. */
   storeEnd({ end, to, until }) { return end === 'release' ? Math.min(to, until ?? Infinity) : until ?? to ?? Infinity; }
 
-  /** Who has the lock, as the store sees it. */
+  /** The holders, from the store's point of view. */
   holders(now) { return [...this.claims.values()].filter(claim => claim.token && this.storeEnd(claim) > now); }
 
-  /** Who waits, in the order of arrival. */
+  /** The waiters, in order of arrival. */
   waiting() {
     return [...this.claims.values()].filter(({ granted, to, instance }) =>
       granted === undefined && !to && this.instances.get(instance)?.is === 'up');
   }
 
-  forget(before) {
+  prune(before) {
     for (const [holder, claim] of this.claims) {
       if (claim.to && Math.max(claim.to, this.storeEnd(claim)) < before) this.claims.delete(holder);
     }
-    for (const { spells } of this.instances.values()) while (spells[0]?.to < before) spells.shift();
+    for (const { periods } of this.instances.values()) while (periods[0]?.to < before) periods.shift();
     while (this.writes[0]?.at < before) this.writes.shift();
   }
 }

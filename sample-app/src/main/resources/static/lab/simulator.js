@@ -1,11 +1,11 @@
-// Tells the story: instances, a lock store and the stock, in virtual time. Emits what the server would send.
+// Simulates the story's instances, lock store and stock in virtual time. Emits the events that the server would send.
 
 const LEASE = 4000;
 const RENEWAL = LEASE / 3;
 
 export class Simulator {
   now = 0;
-  #hear;
+  #onEvent;
   #timers = [];
   #instances = new Map();
   #queue = [];
@@ -17,13 +17,13 @@ export class Simulator {
     hasLease: false, planned: '', lease: LEASE, canStall: true };
 
   /** `script`: [time in ms, method, …arguments]. */
-  constructor(hear, script) {
-    this.#hear = hear;
+  constructor(onEvent, script) {
+    this.#onEvent = onEvent;
     this.change({});
     for (const [at, method, ...rest] of script) this.#at(at, () => this[method](...rest));
   }
 
-  /** Lets time pass, up to `time`. */
+  /** Advances virtual time to `time`. */
   advance(time) {
     for (;;) {
       const next = this.#timers.reduce((a, b) => (a && a.at <= b.at ? a : b), undefined);
@@ -37,7 +37,7 @@ export class Simulator {
 
   change(settings) {
     Object.assign(this.#settings, settings);
-    this.#hear({ type: 'settings', at: this.now, ...this.#settings });
+    this.#onEvent({ type: 'settings', at: this.now, ...this.#settings });
   }
 
   start(id) {
@@ -45,12 +45,12 @@ export class Simulator {
     this.#become(this.#instances.get(id), 'up');
   }
 
-  /** The instance wants the lock, and needs `time` to sell a chair under it. */
+  /** The instance requests the lock, and needs `time` to sell a chair under it. */
   work(id, time) {
     const instance = this.#instances.get(id);
     const claim = { instance, holder: id + ++this.#claims, time };
     instance.claim = claim;
-    this.#tell('claim', claim, { mode: 'EXCLUSIVE' });
+    this.#emit('claim', claim, { mode: 'EXCLUSIVE' });
     if (this.#settings.kind === 'NONE') return this.#grant(claim);
     this.#queue.push(claim);
     if (this.#queue.length === 1) this.#grant(claim);
@@ -65,14 +65,14 @@ export class Simulator {
     });
   }
 
-  /** Pauses the instance until some time beyond its lease. */
+  /** Pauses the instance until `beyond` ms after its lease expires. */
   stall(id, beyond) {
     const instance = this.#instances.get(id);
     const { claim } = instance;
     this.#interrupt(instance, 'stalled', beyond, () => {
       this.#become(instance, 'up');
-      this.#after(instance, 900, () => this.#write(claim));               // it does not know that its lease has ended
-      this.#after(instance, 1700, () => this.#tell('lost', claim, { reason: 'PAUSED' }));
+      this.#after(instance, 900, () => this.#write(claim));               // unaware that its lease has expired
+      this.#after(instance, 1700, () => this.#emit('lost', claim, { reason: 'PAUSED' }));
     });
   }
 
@@ -92,7 +92,7 @@ export class Simulator {
     claim.token = isLocked ? ++this.#token : 0;
     claim.until = hasLease ? this.now + LEASE : undefined;
     const work = `${claim.stock} − 1 = ${claim.stock - 1}`;
-    this.#tell('grant', claim, { token: claim.token, until: claim.until, after: before?.holder, how, work });
+    this.#emit('grant', claim, { token: claim.token, until: claim.until, after: before?.holder, how, work });
     if (!hasLease) return;
     this.#after(instance, RENEWAL, () => this.#renew(claim));
     this.#expire(claim);
@@ -100,7 +100,7 @@ export class Simulator {
 
   #renew(claim) {
     claim.until = this.now + LEASE;
-    this.#tell('renew', claim, { until: claim.until });
+    this.#emit('renew', claim, { until: claim.until });
     this.#after(claim.instance, RENEWAL, () => this.#renew(claim));
   }
 
@@ -112,8 +112,8 @@ export class Simulator {
   }
 
   #release(claim) {
-    claim.instance.life++;                                                // nothing more is to happen under this claim
-    this.#tell('release', claim);
+    claim.instance.life++;                                                // cancels the remaining timers of this claim
+    this.#emit('release', claim);
     if (this.#queue[0] === claim) this.#next('release');
   }
 
@@ -129,14 +129,14 @@ export class Simulator {
     const outcome = !isOld ? 'accepted' : this.#settings.fence ? 'refused' : 'clash';
     if (outcome !== 'refused') this.#stock = stock;
     this.#seen = Math.max(this.#seen, token);
-    this.#tell('write', claim, { token, outcome, seen: this.#seen, before, stock });
+    this.#emit('write', claim, { token, outcome, seen: this.#seen, before, stock });
   }
 
-  #become(instance, is) { this.#hear({ type: 'instance', at: this.now, instance: instance.id, is }); }
-  #tell(type, { instance, holder }, data) { this.#hear({ type, at: this.now, instance: instance.id, holder, ...data }); }
+  #become(instance, is) { this.#onEvent({ type: 'instance', at: this.now, instance: instance.id, is }); }
+  #emit(type, { instance, holder }, data) { this.#onEvent({ type, at: this.now, instance: instance.id, holder, ...data }); }
   #at(at, run) { this.#timers.push({ at, run }); }
 
-  /** Does not happen if the instance is interrupted before. */
+  /** Schedules a task, which is cancelled if the instance is interrupted first. */
   #after(instance, delay, run) {
     const { life } = instance;
     this.#at(this.now + delay, () => instance.life === life && run());

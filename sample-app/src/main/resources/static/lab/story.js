@@ -1,6 +1,6 @@
-// The story in steps, and what happens in it.
+// The steps of the story, and the script that the simulator plays.
 
-/** `to`: when its part of the script ends, in ms. The picture then stands still, and shows what the text says. */
+/** `to`: when the step's part of the script ends, in ms. The timeline then freezes on what the text describes. */
 export const STEPS = [
   { to: 4800, title: 'An instance sells a chair.',
     text: 'An instance is one running copy of a program. It reads the stock, takes one off, and writes it back: 9 → 8.' },

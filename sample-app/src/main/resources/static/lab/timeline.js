@@ -1,16 +1,16 @@
-// Draws the model over the rows of the stage. Time runs from right to left; right of "now" lies the future: what is left
-// of each lease.
+// Draws the model over the rows of the stage. The timeline scrolls left; right of "now" it shows each lease's
+// remainder.
 
 import { Pen } from './pen.js';
 
-/** How much of the past there is room for at least, in ms: a holder that is paused until after its lease. */
+/** The minimum visible history in ms: enough for a holder that is paused until its lease has expired. */
 const PAST = 8500;
 
 const ease = x => 1 - (1 - Math.min(1, Math.max(0, x))) ** 3;
 const still = matchMedia('(prefers-reduced-motion: reduce)');
 const COLOURS = { accepted: 'good', read: 'reader', refused: 'bad', clash: 'bad' };
 
-/** How far down in the row of the stock the fence is, and what has passed it. */
+/** The vertical positions, within the stock's row, of the fence and of the writes that passed it. */
 const FENCE = .34, GROUND = .72;
 
 export class Timeline {
@@ -27,13 +27,13 @@ export class Timeline {
     this.past = now - this.present / this.perMs;
     this.rows = Object.fromEntries([...this.stage.querySelectorAll('[data-row]')].map(({ dataset, offsetTop: top, offsetHeight: h }) =>
       [dataset.row, { top, h, y: top + h / 2, bar: Math.min(36, h * .64) }]));
-    model.forget(this.past - 2000);
+    model.prune(this.past - 2000);
     const claims = [...model.claims.values()].filter(claim => this.rows[claim.instance] && model.instances.has(claim.instance));
     const grants = claims.filter(claim => claim.token);
 
     pen.clear();
     for (const instance of model.instances.values()) if (this.rows[instance.id]) this.#life(instance);
-    for (const grant of grants) this.#journey(grant);
+    for (const grant of grants) this.#handOff(grant);
     for (const write of model.writes) this.#fall(write);
     for (const claim of claims) this.#claim(claim);
     this.#store(grants);
@@ -43,11 +43,11 @@ export class Timeline {
 
   x(time) { return this.present + (time - this.now) * this.perMs; }
 
-  /** The thin line behind the bars: whether the instance runs, and reaches the store. */
-  #life({ id, spells }) {
+  /** The thin line behind the bars: whether the instance is running and can reach the store. */
+  #life({ id, periods }) {
     const { y } = this.rows[id];
     let from = this.past;
-    for (const { is, from: start, to = this.now } of [...spells, { from: this.now }]) {
+    for (const { is, from: start, to = this.now } of [...periods, { from: this.now }]) {
       if (start > from) this.pen.line('line', 1.5, this.x(from), y, this.x(start), y);
       if (is === 'cut') this.pen.line('bad', 1.5, this.x(start), y, this.x(to), y, { dash: [2, 6] });
       if (is === 'crashed') this.pen.cross('bad', this.x(start) + 9, y, 4);
@@ -55,8 +55,8 @@ export class Timeline {
     }
   }
 
-  /** The way of the lock: from its last holder, or from the store, to the next. */
-  #journey({ granted, instance, after }) {
+  /** A hand-off: from the previous holder, or from the store, to the next holder. */
+  #handOff({ granted, instance, after }) {
     const before = this.rows[this.model.claims.get(after)?.instance];
     const from = (before ?? this.rows.store).y, to = this.rows[instance].y;
     const x = this.x(granted), age = this.now - granted;
@@ -84,7 +84,7 @@ export class Timeline {
 
     const colour = claim.mode === 'SHARED' ? 'reader' : 'accent';
     const lease = this.model.storeEnd(claim);
-    const over = this.x(Math.min(end, lease));                     // from here on it has the lock no more
+    const over = this.x(Math.min(end, lease));                     // where the instance stops holding the lock
     if (claim.until && lease > end && claim.end !== 'release') {
       const jump = still.matches || !renewals.length ? 0 : 1 - ease((now - renewals.at(-1)) / 350);
       pen.bar(colour, stop - 6, this.x(lease - jump * this.model.settings.lease / 3), y, h, { alpha: .2 });
@@ -92,7 +92,7 @@ export class Timeline {
     }
     if (lease < end) pen.bar('card', over - 8, stop, y, h, { edge: 'stall' });
     pen.bar(colour, start, over, y, h);
-    const pause = this.model.instances.get(claim.instance).spells.find(({ is, from }) => is === 'stalled' && from < end && from > granted);
+    const pause = this.model.instances.get(claim.instance).periods.find(({ is, from }) => is === 'stalled' && from < end && from > granted);
     const paused = pause ? this.x(pause.from) : over, awake = pause ? this.x(Math.min(pause.to ?? now, end)) : over;
     pen.bar('stall', paused, awake, y, h);
     says('ink', 'paused', paused, Math.min(over, awake));
@@ -144,7 +144,7 @@ export class Timeline {
     }
   }
 
-  /** Each write says what it makes of the stock, as far as there is room. */
+  /** Labels each write with its effect on the stock, if there is room. */
   #stock() {
     const { pen, model: { fenced, fencedSince, writes }, rows: { stock: { top, h } } } = this;
     const fence = top + h * FENCE, ground = top + h * GROUND;
@@ -174,7 +174,7 @@ export class Timeline {
     }
   }
 
-  /** Left of x, or at `other` if there is no room. Not over the one before. Returns where it ends. */
+  /** Draws a warning left of x, or at `other` if there is no room, unless it overlaps the last one. Returns its end. */
   #warn(text, x, y, free, other = 4) {
     const style = { size: 14, weight: 700 };
     const width = this.pen.widthOf(text, style);

@@ -16,13 +16,13 @@ const KINDS = {
   SEMAPHORE: ['Two at a time.', 'The lock has two permits. A third instance waits for one of them. Here, all only read.'],
 };
 
-/** The headline while nothing has just happened. */
+/** The headline when there is no recent event. */
 export function yourTurn({ kind = 'EXCLUSIVE', fence = true }) {
   if (/NONE|SEMAPHORE/.test(kind)) return KINDS[kind];
   return ['Your turn.', `These are real processes that take real locks. Pause the holder. Then turn the fence ${fence ? 'off' : 'on'}, and pause it again.`];
 }
 
-const TROUBLE = {                 // and why: with the lock, while it waits for it
+const FAULTS = {                 // tone, what happened, and the consequence with and without the lock
   stalled: ['stale', 'is paused.', 'It cannot renew its lease, which ends in', 'It does not hold the lock, so the others go on.'],
   crashed: ['bad', 'has crashed.', 'It cannot release the lock, but its lease ends in', 'It did not hold the lock, so the others go on.'],
   cut: ['bad', 'cannot reach the store.', 'It works on for as long as its lease lasts, which ends in', 'It gets no lock until the network is back.'],
@@ -32,11 +32,11 @@ const BACK = { stalled: 'runs on', starting: 'is ready', cut: 'reaches the store
 
 const say = (tone, what, why, weight = 1) => ({ tone, what, why, weight });
 
-/** Call it when the model knows the event. Most events need no words. */
+/** Call this after the model has applied the event. Most events have no description. */
 export function describe(event, model) {
   if (event.type === 'instance') return describeInstance(event, model);
   const claim = model.claims.get(event.holder);
-  if (!claim) return;                                              // it began before the visit
+  if (!claim) return;                                              // the claim began before the visit
   if (event.type === 'grant' && event.token) return describeGrant(event, model, claim);
   if (event.type === 'write') return describeWrite(event, model, claim);
   if (event.type === 'release' && claim.token && !model.waiting().length) {
@@ -68,18 +68,18 @@ function describeWrite({ at, instance, token, seen, outcome, before, stock }, mo
 function describeInstance({ at, instance: id, is }, model) {
   if (is === 'leaving') return;
   if (is === 'gone') return say('wait', `${id} has left.`, 'An orderly shutdown releases all locks first.', 2);
-  const spells = model.instances.get(id).spells;
+  const periods = model.instances.get(id).periods;
   if (is === 'starting') {
-    return spells.at(-2)?.is === 'crashed' ? say('wait', `${id} starts again.`, 'It asks for the lock like any other instance.')
+    return periods.at(-2)?.is === 'crashed' ? say('wait', `${id} starts again.`, 'It asks for the lock like any other instance.')
       : say('wait', `${id} starts.`, 'It is a process of its own, and knows the store, but none of the others.', 2);
   }
   if (is === 'up') {
-    const last = spells.at(-1)?.is;
+    const last = periods.at(-1)?.is;
     if (!last || last === 'starting') return;
     return last === 'stalled' && model.current(id)?.token ? say('stale', `${id} runs on.`, 'It does not know how long it was paused, and thinks that it still has the lock.', 2)
       : say('wait', `${id} ${BACK[last]}.`, 'It may ask for the lock like any other instance.');
   }
-  const [tone, what, holding, idle] = TROUBLE[is];
+  const [tone, what, holding, idle] = FAULTS[is];
   if (model.settings.kind === 'NONE') return say(tone, `${id} ${what}`, 'There is no lock, so the others go on as before.', 2);
   const holders = model.holders(at);
   const held = holders.find(({ instance }) => instance === id);
@@ -95,7 +95,7 @@ function afterwards(model, { length }) {
 
 const hasQueue = ({ settings: { store } }) => !STORES[store].hasNoQueue;
 
-/** For a change of the settings. */
+/** Describes a change of the settings. */
 export function describeChange(before, now) {
   const { name, how } = STORES[now.store];
   if (before.store !== now.store) return say('wait', `The locks are in ${name} now.`, how, 2);
@@ -114,7 +114,7 @@ export function describeChange(before, now) {
   }
 }
 
-/** What an instance does now, in a few words. */
+/** A short label for an instance's current state. */
 export function state(id, model, now) {
   const claim = model.current(id);
   const held = model.holders(now).find(({ instance }) => instance === id);
@@ -128,7 +128,7 @@ export function state(id, model, now) {
   return place ? `${place + 1}${['nd', 'rd'][place - 1] ?? 'th'} in queue` : 'next';
 }
 
-/** What the store and the resource know now. */
+/** The labels for the current state of the store and the resource. */
 export function summary(model, now) {
   const ids = model.holders(now).map(claim => claim.instance).sort();
   const key = model.settings.kind === 'NONE' ? 'no lock' : !model.settings.storeReplies ? 'does not reply' : ids.length > 3 ? `${ids.length} holders`

@@ -1,9 +1,9 @@
 package io.distributedlock.sample;
 
 /**
- * Something to sell.
+ * An item for sale.
  *
- * @param quantity how many are left
- * @param reservations how many were promised; with the quantity always as many as there were at the start
+ * @param quantity the number left in stock
+ * @param reservations the number reserved; added to the quantity, it always equals the initial stock
  */
 record Item(String sku, int quantity, int reservations) {}

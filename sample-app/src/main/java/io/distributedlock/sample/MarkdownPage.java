@@ -14,7 +14,7 @@ import org.springframework.web.servlet.resource.ResourceTransformer;
 import org.springframework.web.servlet.resource.ResourceTransformerChain;
 import org.springframework.web.servlet.resource.TransformedResource;
 
-/** Makes HTML of Markdown, and leaves other files as they are. */
+/** Renders Markdown files as HTML, and leaves other files unchanged. */
 final class MarkdownPage implements ResourceTransformer {
 
     private static final List<Extension> EXTENSIONS =
@@ -48,7 +48,7 @@ final class MarkdownPage implements ResourceTransformer {
         }
         String html = renderer.render(parser.parse(source.getContentAsString(StandardCharsets.UTF_8)));
         return new TransformedResource(source, PAGE.formatted(html).getBytes(StandardCharsets.UTF_8)) {
-            /** Tells the server the type. */
+            /** The server derives the content type from this name. */
             @Override
             public String getFilename() {
                 return "page.html";

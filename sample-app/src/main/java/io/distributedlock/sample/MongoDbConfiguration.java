@@ -7,7 +7,9 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Spring Boot would make this client in every profile, and look for a MongoDB that only one of them has. */
+/**
+ * Replaces Spring Boot's MongoDB client, which would try to connect in every profile, although only one has a MongoDB.
+ */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProperty(name = "lock.backend", havingValue = "mongodb")
 class MongoDbConfiguration {

@@ -1,6 +1,6 @@
 package io.distributedlock.sample;
 
-/** Asked for something that is not there. */
+/** The requested order or item does not exist. */
 class NotFoundException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -6,8 +6,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * An order.
  *
- * @param paid the done-marker: a lock keeps two calls apart, but only this tells the second that there is nothing to do
- * @param payments how often the customer was charged; more than once is the accident this application must not have
+ * @param paid makes payment idempotent: the lock serializes two calls, but only this flag tells the second one that
+ *     there is nothing to do
+ * @param payments how often the customer was charged; must never exceed 1
  * @param remindedBy the instance that sent the last reminder; {@code null} if there was none
  */
 record Order(

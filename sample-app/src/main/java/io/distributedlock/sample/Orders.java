@@ -4,7 +4,7 @@ import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/** Orders and their payments in the database. Nothing here keeps two callers apart. */
+/** Orders and their payments in the database. This class has no concurrency control. */
 @Repository
 class Orders {
 
@@ -44,7 +44,7 @@ class Orders {
                 .update();
     }
 
-    void forgetReminders() {
+    void clearReminders() {
         database.sql("update orders set reminded_by = null").update();
     }
 }

@@ -5,7 +5,7 @@ import org.springframework.web.servlet.config.annotation.ResourceHandlerRegistry
 import org.springframework.web.servlet.config.annotation.ViewControllerRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** The first page is the laboratory. The shop has an address of its own, and so has the guide. */
+/** Maps the URLs of the shop and the guide. The home page is the laboratory. */
 @Configuration(proxyBeanMethods = false)
 class Pages implements WebMvcConfigurer {
 
@@ -14,7 +14,7 @@ class Pages implements WebMvcConfigurer {
         registry.addViewController("/shop").setViewName("forward:/shop.html");
     }
 
-    /** The build puts the guide on the class path, in the folders of the repository: so its links lead on. */
+    /** The build copies the guide to the class path in the repository's layout, so that its relative links work. */
     @Override
     public void addResourceHandlers(ResourceHandlerRegistry registry) {
         registry.addResourceHandler("/guide/**")

@@ -5,7 +5,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/** Stands for a service far away that takes its time. */
+/** Simulates a slow remote payment service. */
 @Component
 class PaymentProvider {
 

@@ -7,7 +7,7 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Takes the customers' money. */
+/** Charges customers for their orders. */
 @Service
 public class Payments {
 
@@ -22,9 +22,9 @@ public class Payments {
     }
 
     /**
-     * Charges the customer, once, however often it is called. The lock is taken before the transaction begins and given
-     * back after it has committed, so the next call sees the order as paid. The call of the provider may be long: should
-     * the lock be lost meanwhile, the transaction is rolled back, also when this instance does not know of it.
+     * Charges the customer once, however often it is called. The lock is acquired before the transaction begins and
+     * released after the commit, so the next call sees the order as paid. The provider call may be slow: if the lock is
+     * lost meanwhile, the transaction is rolled back, even if this instance has not noticed the loss.
      */
     @DistributedLock(name = "order:#{#id}", guarantee = Guarantee.CORRECTNESS)
     @Transactional

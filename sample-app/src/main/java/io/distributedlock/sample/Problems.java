@@ -6,7 +6,7 @@ import org.springframework.http.ProblemDetail;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
-/** Says what went wrong as {@code application/problem+json}. The starter does the same for a lock that is taken. */
+/** Maps exceptions to {@code application/problem+json}. The starter does the same for a lock that is held elsewhere. */
 @RestControllerAdvice
 class Problems {
 

@@ -3,8 +3,8 @@ package io.distributedlock.sample;
 import java.math.BigDecimal;
 
 /**
- * What a customer gets for paying.
+ * The result of a payment request.
  *
- * @param charged whether this very call charged the customer; {@code false} when the order was paid already
+ * @param charged whether this call charged the customer; {@code false} if the order was already paid
  */
 record Receipt(long order, BigDecimal total, boolean charged, String instance) {}

@@ -14,9 +14,12 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Service;
 
-/** Reminds customers of unpaid orders, one after another. If the instance is killed meanwhile, another one goes on behind its last order. */
+/**
+ * Reminds customers of unpaid orders, one at a time. If the instance is killed meanwhile, another one resumes after the
+ * last completed order.
+ */
 @Service
-@ConditionalOnExpression("'${lock.backend:}' != 'redis-quorum'") // it keeps no notes
+@ConditionalOnExpression("'${lock.backend:}' != 'redis-quorum'") // that backend does not support notes
 public class Reminders {
 
     private static final Logger log = LoggerFactory.getLogger(Reminders.class);
@@ -37,7 +40,10 @@ public class Reminders {
         this.eachTakes = eachTakes;
     }
 
-    /** The checkpoint holds the due time and the last order. A run ignores that of another due time, which may have failed halfway. */
+    /**
+     * Sends the reminders. The checkpoint holds the due time and the last order. A run ignores the checkpoint of
+     * another due time, whose run may have failed halfway.
+     */
     @Scheduled(cron = "${sample.reminder-cron}")
     @ScheduledLock(name = "reminders", takeOver = true)
     public void send() throws InterruptedException {
@@ -48,7 +54,7 @@ public class Reminders {
                 .map(note -> Long.parseLong(note.substring(prefix.length())))
                 .orElse(0L);
         if (last == 0) {
-            orders.forgetReminders();
+            orders.clearReminders();
         }
         List<Order> unpaid = orders.all().stream()
                 .filter(order -> !order.paid() && order.id() > last)

@@ -3,5 +3,5 @@ package io.distributedlock.sample;
 import java.math.BigDecimal;
 import java.time.Instant;
 
-/** What was earned, as one instance wrote it down. */
+/** A revenue report, and the instance that wrote it. */
 record Report(long id, Instant writtenAt, String instance, int payments, BigDecimal revenue) {}

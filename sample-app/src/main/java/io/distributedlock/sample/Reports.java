@@ -28,10 +28,10 @@ public class Reports {
     }
 
     /**
-     * Starts on every instance at the same time and runs on one: the others do not wait, and the lock stays taken for a
-     * while after the work, for those whose clock is a little late.
+     * Writes the report. The job fires on every instance at the same time and runs on one: the others do not wait, and
+     * the lock is held for a while after the work, in case an instance's clock is slightly behind.
      *
-     * @return empty where another instance does it
+     * @return the report; empty if another instance writes it
      */
     @Scheduled(cron = "${sample.report-cron}")
     @ScheduledLock("nightly-report")

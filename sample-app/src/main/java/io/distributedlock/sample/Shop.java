@@ -7,7 +7,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** What the shop begins with: ten orders to pay and two items to reserve. */
+/** Creates the shop's initial data: ten orders to pay and two items to reserve. */
 @Component
 class Shop implements ApplicationRunner {
 
@@ -19,7 +19,7 @@ class Shop implements ApplicationRunner {
         this.transaction = transaction;
     }
 
-    /** If two instances start together, the second one waits for the commit of the first, and finds its rows. */
+    /** If two instances start together, the second waits for the first one's commit, then finds its rows. */
     @Override
     public void run(ApplicationArguments args) {
         try {

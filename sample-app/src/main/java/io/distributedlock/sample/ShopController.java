@@ -40,7 +40,7 @@ class ShopController {
         return orders.get(id);
     }
 
-    /** The payment can be made slow, to see what others get meanwhile. */
+    /** The payment can be slowed down, to show the response that concurrent callers get. */
     @PostMapping("/orders/{id}/pay")
     Receipt pay(
             @PathVariable long id,

@@ -8,7 +8,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/** What is left to sell. Reads, computes and writes back, as business code does: correct only because of the lock. */
+/**
+ * The items in stock. Uses read-modify-write, as business code often does, which is correct only because of the lock.
+ */
 @Service
 public class Stock {
 
@@ -23,7 +25,7 @@ public class Stock {
         this.instance = instance;
     }
 
-    /** Reserves one piece. A crowd may wait longer here than elsewhere: better late than sent away. */
+    /** Reserves one unit. The wait time is longer than elsewhere, so that a burst of callers is not rejected. */
     @DistributedLock(name = "stock:#{#sku}", waitTime = "20s", guarantee = Guarantee.CORRECTNESS)
     @Transactional
     public Item reserve(String sku) {

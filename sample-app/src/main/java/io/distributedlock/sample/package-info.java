@@ -1,4 +1,4 @@
-/** An application that locks, as a user would write it. */
+/** An application that uses locks, written as a user would write it. */
 @NullMarked
 package io.distributedlock.sample;
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The sample as a native image would run it: {@code process-aot} generates its beans, and it starts with {@code
- * spring.aot.enabled}. Which store it uses is decided when it is built.
+ * spring.aot.enabled}. The store is chosen at build time.
  */
 @Tag("faults")
 @Timeout(value = 5, unit = TimeUnit.MINUTES) // generates, compiles and starts an application
@@ -35,7 +35,7 @@ class AheadOfTimeTests {
     private Process start(String program, String classPath, List<String> arguments) throws IOException {
         List<String> command = new ArrayList<>(
                 List.of(Path.of(System.getProperty("java.home"), "bin", program).toString(), "-cp", classPath));
-        // To optimize code that runs once takes longer than to run it.
+        // Optimizing code that runs once costs more than it saves.
         command.add((program.equals("javac") ? "-J" : "") + "-XX:TieredStopAtLevel=1");
         command.addAll(arguments);
         return new ProcessBuilder(command)

@@ -48,22 +48,22 @@ class AnswersTests {
     }
 
     @Test
-    void aCallThatDoesNotGetTheLockIsToldToComeBack() throws Exception {
+    void aCallThatDoesNotGetTheLockIsToldToRetry() throws Exception {
         try (Lease busy = locks.acquire(LockRequest.of("order:7"))) {
-            HttpResponse<String> answer = shopper.post("/orders/7/pay");
+            HttpResponse<String> response = shopper.post("/orders/7/pay");
 
             assertThat(busy.isHeld()).isTrue();
-            assertThat(answer.statusCode()).isEqualTo(409);
-            assertThat(answer.headers().firstValue("Retry-After")).hasValue("1");
-            assertThat(answer.headers().firstValue("Content-Type")).hasValue("application/problem+json");
-            assertThat(answer.body()).contains("Another request is working on this");
+            assertThat(response.statusCode()).isEqualTo(409);
+            assertThat(response.headers().firstValue("Retry-After")).hasValue("1");
+            assertThat(response.headers().firstValue("Content-Type")).hasValue("application/problem+json");
+            assertThat(response.body()).contains("Another request is working on this");
         }
         assertThat(shopper.get("/orders/7").get("paid").asBoolean()).isFalse();
         assertThat(shopper.post("/orders/7/pay").statusCode()).isEqualTo(200);
     }
 
     @Test
-    void aLockOnOneOrderKeepsNobodyFromAnother() {
+    void aLockOnOneOrderDoesNotBlockAnother() {
         try (Lease busy = locks.acquire(LockRequest.of("order:7"))) {
             assertThat(shopper.post("/orders/8/pay").statusCode()).isEqualTo(200);
             assertThat(busy.isHeld()).isTrue();

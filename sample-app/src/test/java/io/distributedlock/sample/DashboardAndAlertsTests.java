@@ -27,7 +27,7 @@ import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The files in {@code docs/operations}, as a real Prometheus sees them. */
+/** Checks the dashboard and the alerts in {@code docs/operations} against a real Prometheus. */
 @Tag("topologies")
 class DashboardAndAlertsTests {
 
@@ -50,7 +50,7 @@ class DashboardAndAlertsTests {
         return file.get("groups").get(0).get("rules");
     }
 
-    /** With Grafana's variables filled in. */
+    /** Returns the queries with Grafana's variables filled in. */
     private static List<String> dashboardQueries() throws IOException {
         JsonNode dashboard = JsonMapper.shared().readTree(Files.readString(OPERATIONS.resolve("dashboard.json")));
         List<String> queries = new ArrayList<>();
@@ -64,7 +64,7 @@ class DashboardAndAlertsTests {
         return queries;
     }
 
-    /** Something for each meter. */
+    /** Produces data for each meter. */
     private static void useLocks(Instance shop) {
         LockManager locks = shop.context().getBean(LockManager.class);
         LockRequest request = LockRequest.of("order:1").template("order:#{#id}").leaseTime(ofMillis(300));
@@ -109,7 +109,7 @@ class DashboardAndAlertsTests {
     }
 
     @Test
-    void alertsFireForWhatTheyAreAbout() throws Exception {
+    void alertsFireOnTheirConditions() throws Exception {
         Process promtool = new ProcessBuilder("promtool", "test", "rules", "alerts-test.yml")
                 .directory(OPERATIONS.toFile())
                 .redirectErrorStream(true)

@@ -6,7 +6,7 @@ import java.util.List;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** An instance of the shop in this JVM, on a port of its own. */
+/** An instance of the shop in this JVM, on a free port. */
 record Instance(ConfigurableApplicationContext context) implements AutoCloseable {
 
     static Instance start(Path data, String... properties) {

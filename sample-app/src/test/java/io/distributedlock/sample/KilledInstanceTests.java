@@ -25,12 +25,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The first instance runs the lock store and the database for all, and is killed in the middle of a payment. */
+/** The first instance hosts the shared lock store and database, and is killed in the middle of a payment. */
 @Tag("faults")
 @Timeout(value = 5, unit = TimeUnit.MINUTES) // starts three instances
 class KilledInstanceTests {
 
-    private static final Duration SLOW_MACHINE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @TempDir
     private Path data;
@@ -48,13 +48,13 @@ class KilledInstanceTests {
             Shopper atTheSecond = new Shopper(second.port());
             LockManager locks = second.context().getBean(LockManager.class);
             CompletableFuture<HttpResponse<String>> never = atTheFirst.postLater("/orders/1/pay?takes=10m");
-            await().atMost(SLOW_MACHINE)
+            await().atMost(TIMEOUT)
                     .ignoreExceptions()
                     .until(() -> !locks.inspect("order:1").holders().isEmpty());
 
             first.destroyForcibly().waitFor();
 
-            await().atMost(SLOW_MACHINE)
+            await().atMost(TIMEOUT)
                     .ignoreExceptions()
                     .until(() -> atTheSecond.post("/orders/1/pay").statusCode() == 200);
             await().until(never::isDone);
@@ -68,8 +68,8 @@ class KilledInstanceTests {
                 assertThat(busy.isHeld()).isTrue();
             }
             assertThat(atTheFirst.post("/orders/2/pay").statusCode()).isEqualTo(200);
-            // Before the second ends, in which the database runs: its last session has to be one that ends in order,
-            // else the database is still being closed, and writes, while the directory is deleted.
+            // Kill it before closing the second instance, which now hosts the database. The last session must end
+            // cleanly, or the database is still closing and writing while the directory is deleted.
             first.destroyForcibly().waitFor();
         } finally {
             first.destroyForcibly().waitFor();
@@ -77,14 +77,14 @@ class KilledInstanceTests {
     }
 
     @Test
-    void theOtherGoesOnWithTheJobFromItsCheckpoint() throws Exception {
+    void theOtherResumesTheJobFromItsCheckpoint() throws Exception {
         String session = "lock.zookeeper.session-timeout=8s";
         String cron = "sample.reminder-cron=*/20 * * * * *";
         int port = freePort();
         Shopper atTheFirst = new Shopper(port);
         Process first = startProcess(port, session, cron, "sample.reminder-takes=6s");
         try {
-            String checkpoint = await().atMost(SLOW_MACHINE)
+            String checkpoint = await().atMost(TIMEOUT)
                     .ignoreExceptions()
                     .until(() -> checkpoint(atTheFirst), text -> !text.isEmpty());
             try (Instance second =
@@ -94,7 +94,7 @@ class KilledInstanceTests {
                 first.destroyForcibly().waitFor();
 
                 String successor = "0"; // an instance is named after its server.port setting
-                List<String> senders = await().atMost(SLOW_MACHINE)
+                List<String> senders = await().atMost(TIMEOUT)
                         .ignoreExceptions()
                         .until(() -> reminders(atTheSecond), by -> by.contains(successor));
                 assertThat(senders).as("no reminder is sent again").containsExactly(String.valueOf(port), successor);
@@ -110,14 +110,16 @@ class KilledInstanceTests {
                 .asString("");
     }
 
-    /** However slowly an instance with this schedule starts, the interrupted run is still that of its latest due time. */
+    /**
+     * Returns a schedule whose latest due time stays that of the interrupted run, however slowly the instance starts.
+     */
     private static String onlyDueAt(String checkpoint) {
         ZonedDateTime due =
                 Instant.parse(checkpoint.substring(0, checkpoint.indexOf(' '))).atZone(ZoneId.systemDefault());
         return "sample.reminder-cron=%d %d %d * * *".formatted(due.getSecond(), due.getMinute(), due.getHour());
     }
 
-    /** The instances that sent them, in the order of their work. */
+    /** Returns the instances that sent reminders, in the order of their work. */
     private static List<String> reminders(Shopper shopper) throws Exception {
         return shopper.get("/orders")
                 .valueStream()
@@ -133,7 +135,7 @@ class KilledInstanceTests {
     }
 
     private static void awaitOpen(Shopper shopper) {
-        await().atMost(SLOW_MACHINE)
+        await().atMost(TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> !shopper.get("/orders").isEmpty());
     }

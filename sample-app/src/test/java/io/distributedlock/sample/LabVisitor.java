@@ -19,10 +19,10 @@ import org.awaitility.Awaitility;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Sees and does in the laboratory what a page does. */
+/** An HTTP client that uses the laboratory as the page does. */
 final class LabVisitor implements AutoCloseable {
 
-    private static final Duration SLOW_MACHINE = Duration.ofSeconds(100);
+    private static final Duration TIMEOUT = Duration.ofSeconds(100);
 
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -49,19 +49,19 @@ final class LabVisitor implements AutoCloseable {
                     .map(line -> json.readTree(line.substring("data:".length())))
                     .forEach(events::add);
         } catch (IOException | UncheckedIOException e) {
-            // The stream was closed, here or there.
+            // The stream was closed by either side.
         }
     }
 
-    /** Returns the first event of its type that is as wanted, since the visit began. */
+    /** Returns the first matching event of this type since the visit began. */
     JsonNode await(String type, Predicate<JsonNode> wanted) {
         return await(0, type, wanted);
     }
 
-    /** Returns the first one at that time or later. */
+    /** Returns the first matching event of this type at or after {@code since}. */
     JsonNode await(long since, String type, Predicate<JsonNode> wanted) {
         return Awaitility.await(type)
-                .atMost(SLOW_MACHINE)
+                .atMost(TIMEOUT)
                 .until(
                         () -> events.stream()
                                 .filter(event -> event.get("at").asLong() >= since)

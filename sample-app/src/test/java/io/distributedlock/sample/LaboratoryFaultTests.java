@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/** Visitors make trouble for real instances, and the lock and the fence do what the page says of them. */
+/** Injects faults into real instances, and checks that the lock and the fence behave as the page says. */
 @Tag("faults")
 class LaboratoryFaultTests {
 
@@ -101,7 +101,7 @@ class LaboratoryFaultTests {
     }
 
     @Test
-    void aHolderThatIsCutOffStopsByItsOwnClock() throws Exception {
+    void aPartitionedHolderStopsByItsOwnClock() throws Exception {
         long now = whenAHolderHasBegun();
 
         visitor.post("/instances/holder/cut", "");
@@ -116,7 +116,7 @@ class LaboratoryFaultTests {
     }
 
     @Test
-    void aLockThatACutOffHolderCannotReleaseExpires() throws Exception {
+    void aLockThatAPartitionedHolderCannotReleaseExpires() throws Exception {
         long now = whenAHolderHasBegun();
         visitor.post("/instances/holder/cut", "");
         JsonNode cut = visitor.await(now, "instance", event -> is(event, "cut"));
@@ -174,7 +174,10 @@ class LaboratoryFaultTests {
         await().atMost(Duration.ofMinutes(1)).until(() -> threads() < 10);
     }
 
-    /** Trouble must not hit a holder that is about to release the lock, as all do after a change of the store. Returns the time. */
+    /**
+     * Waits until a holder has begun its work, and returns the time. A fault must not hit a holder that is about to
+     * release the lock, as all holders do after a change of store.
+     */
     private long whenAHolderHasBegun() {
         JsonNode grant = visitor.await(System.currentTimeMillis(), "grant", event -> true);
         visitor.await(grant.get("at").asLong(), "write", event -> true);

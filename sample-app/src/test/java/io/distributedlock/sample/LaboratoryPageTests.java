@@ -23,16 +23,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The pages in a real browser, as wide as a desk and as wide as a phone. Leaves its pictures in target/screenshots. */
+/** The pages in a real browser, at desktop and phone widths. Saves screenshots in target/screenshots. */
 @Tag("e2e")
 class LaboratoryPageTests {
 
-    private static final int DESK = 1440;
+    private static final int DESKTOP = 1440;
     private static final int PHONE = 390;
     private static final int SMALL_PHONE = 320;
-    private static final double SLOW_MACHINE_MILLIS = 90_000;
+    private static final double TIMEOUT_MILLIS = 90_000;
 
-    /** What the browser says of an answer that the shop is meant to give. */
+    /** The browser's console error for a response that the shop returns on purpose. */
     private static final String SOLD_OUT = "status of 422";
 
     @TempDir
@@ -66,7 +66,7 @@ class LaboratoryPageTests {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {DESK, PHONE})
+    @ValueSource(ints = {DESKTOP, PHONE})
     void theStoryShowsTheLostSaleAndThenTheRefusedOne(int width) {
         Page page = open(width, "", ReducedMotion.REDUCE);
         List<String> stock = List.of("8", "7", "5", "4", "3", "2");
@@ -90,7 +90,7 @@ class LaboratoryPageTests {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {DESK, PHONE})
+    @ValueSource(ints = {DESKTOP, PHONE})
     void aStepWaitsForTheVisitorAndCanBeSeenAgain(int width) {
         Page page = open(width, "", ReducedMotion.NO_PREFERENCE);
         see(page.locator("#play"), "Stop the picture");
@@ -106,7 +106,7 @@ class LaboratoryPageTests {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {DESK, PHONE})
+    @ValueSource(ints = {DESKTOP, PHONE})
     void theGuideIsAClickAway(int width) {
         Page page = open(width, "", ReducedMotion.REDUCE);
         page.locator("footer").getByText("Guide").click();
@@ -126,10 +126,10 @@ class LaboratoryPageTests {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {DESK, PHONE})
-    void aVisitorMakesTroubleForRealInstances(int width) {
+    @ValueSource(ints = {DESKTOP, PHONE})
+    void aVisitorInjectsFaultsIntoRealInstances(int width) {
         Page page = openLaboratory(width);
-        Page other = openLaboratory(DESK);
+        Page other = openLaboratory(DESKTOP);
         Locator log = page.locator("#log");
         see(page.locator("#visitors"), "2 visitors");
 
@@ -162,7 +162,7 @@ class LaboratoryPageTests {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {DESK, PHONE})
+    @ValueSource(ints = {DESKTOP, PHONE})
     void aVisitorChoosesLockStoreAndInstances(int width) {
         Page page = openLaboratory(width);
         Locator log = page.locator("#log");
@@ -194,7 +194,7 @@ class LaboratoryPageTests {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {DESK, PHONE})
+    @ValueSource(ints = {DESKTOP, PHONE})
     void theShopSaysWhatBecameOfEachCall(int width) {
         Page page = open(width, "shop", ReducedMotion.REDUCE);
         Locator results = page.locator("#answers");
@@ -231,7 +231,7 @@ class LaboratoryPageTests {
 
     @Test
     void theKeyboardDoesAllThatTheMouseDoes() {
-        Page page = open(DESK, "#5", ReducedMotion.NO_PREFERENCE);
+        Page page = open(DESKTOP, "#5", ReducedMotion.NO_PREFERENCE);
         page.keyboard().press("ArrowLeft");
         see(page.locator("#now h2"), "A lock has a lease.");
         page.keyboard().press("Space");
@@ -249,7 +249,7 @@ class LaboratoryPageTests {
         see(page.locator("#log"), "A has crashed.");
     }
 
-    /** Its log begins with what other tests have done: that goes. */
+    /** Opens the laboratory and clears its log, which begins with the events of other tests. */
     private Page openLaboratory(int width) {
         Page page = open(width, "#try", ReducedMotion.NO_PREFERENCE);
         see(page.locator("#log"), "gets the lock");
@@ -260,7 +260,7 @@ class LaboratoryPageTests {
     private Page open(int width, String step, ReducedMotion motion) {
         Page page = browser.newPage(
                 new Browser.NewPageOptions().setViewportSize(width, 900).setReducedMotion(motion));
-        page.setDefaultTimeout(SLOW_MACHINE_MILLIS);
+        page.setDefaultTimeout(TIMEOUT_MILLIS);
         page.onPageError(errors::add);
         page.onConsoleMessage(message -> {
             if (message.type().equals("error") && !message.text().contains(SOLD_OUT)) {

@@ -31,7 +31,7 @@ class LaboratoryTests {
         visitor = new LabVisitor(sample.port());
     }
 
-    /** The page is still open: if the shutdown waited for it, it would take longer than a test may. */
+    /** Shuts down with the page still open: if the shutdown waited for it, the test would time out. */
     @AfterAll
     static void shutDown() throws Exception {
         sample.close();
@@ -52,13 +52,13 @@ class LaboratoryTests {
     }
 
     @Test
-    void whatDoesNotExistIsRefusedWithTheChoice() throws Exception {
+    void anUnknownNameIsRejectedWithTheValidChoices() throws Exception {
         assertRefused(visitor.post("/instances/Q/stall", ""), 404, "no instance 'Q', only [A, B, C]");
         assertRefused(visitor.post("/instances/A/hit", ""), 404, "no action 'hit', only [stall, crash, cut, stop]");
         assertRefused(visitor.post("/settings", "{\"store\": \"paper\"}"), 400, "choose one of [jdbc]");
     }
 
-    /** They start anew when there are none, as after the last visitor has left. */
+    /** New instances start when none are running, as after the last visitor has left. */
     @Test
     void newInstancesDoNotInheritTheSettingsOfTheLastVisitor() throws Exception {
         visitor.await("grant", event -> true);

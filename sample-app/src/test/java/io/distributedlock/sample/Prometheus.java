@@ -16,7 +16,7 @@ import java.time.Duration;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A Prometheus that scrapes one application each second. */
+/** A Prometheus that scrapes one application every second. */
 record Prometheus(Process process, int port) implements AutoCloseable {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();

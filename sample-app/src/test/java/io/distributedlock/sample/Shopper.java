@@ -28,12 +28,12 @@ final class Shopper {
                 .join();
     }
 
-    /** All at once, spread over the instances. */
+    /** Sends the requests concurrently, spread over the instances. */
     List<HttpResponse<String>> post(String path, int times) {
-        List<CompletableFuture<HttpResponse<String>>> answers = IntStream.range(0, times)
+        List<CompletableFuture<HttpResponse<String>>> responses = IntStream.range(0, times)
                 .mapToObj(i -> client.sendAsync(post(i, path), HttpResponse.BodyHandlers.ofString()))
                 .toList();
-        return answers.stream().map(CompletableFuture::join).toList();
+        return responses.stream().map(CompletableFuture::join).toList();
     }
 
     CompletableFuture<HttpResponse<String>> postLater(String path) {
@@ -46,8 +46,8 @@ final class Shopper {
                 client.send(request, HttpResponse.BodyHandlers.ofString()).body());
     }
 
-    JsonNode read(HttpResponse<String> answer) {
-        return json.readTree(answer.body());
+    JsonNode read(HttpResponse<String> response) {
+        return json.readTree(response.body());
     }
 
     private HttpRequest post(int i, String path) {

@@ -20,10 +20,10 @@ class StoreOutOfReachTests {
                 Instance.start(data, "lock.zookeeper.connect-string=127.0.0.1:1", "lock.wait-time=1s")) {
             Shopper shopper = new Shopper(instance.port());
 
-            HttpResponse<String> answer = shopper.post("/orders/1/pay");
+            HttpResponse<String> response = shopper.post("/orders/1/pay");
 
-            assertThat(answer.statusCode()).isEqualTo(503);
-            assertThat(answer.headers().firstValue("Retry-After")).hasValue("1");
+            assertThat(response.statusCode()).isEqualTo(503);
+            assertThat(response.headers().firstValue("Retry-After")).hasValue("1");
             assertThat(shopper.get("/orders/1").get("paid").asBoolean()).isFalse();
         }
     }
@@ -33,9 +33,9 @@ class StoreOutOfReachTests {
     void nobodyWritesThePasswordToTheLog(@TempDir Path data, CapturedOutput output) {
         try (Instance instance = Instance.start(
                 data, "lock.backend=redis", "lock.redis.url=redis://shop:secret@127.0.0.1:1", "lock.wait-time=1s")) {
-            HttpResponse<String> answer = new Shopper(instance.port()).post("/orders/1/pay");
+            HttpResponse<String> response = new Shopper(instance.port()).post("/orders/1/pay");
 
-            assertThat(answer.statusCode()).isEqualTo(503);
+            assertThat(response.statusCode()).isEqualTo(503);
             assertThat(output).contains("lock.redis.url").doesNotContain("secret");
         }
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Two instances share a lock store and a database, and all callers want the same thing at the same time. */
+/** Two instances share a lock store and a database, and all callers contend for the same resource. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class TwoHundredRequests {
 
@@ -33,14 +33,14 @@ abstract class TwoHundredRequests {
 
     @BeforeAll
     void startTwoInstances(@TempDir Path data) {
-        // On a slow machine, two hundred calls in a row take long, and none of them may be rejected for that.
+        // On a slow machine, two hundred serialized calls take a long time, and none may time out.
         String[] properties = {"lock.backend=" + backend, "lock.wait-time=60s"};
         one = Instance.start(data, properties);
         two = Instance.start(data, properties);
         shoppers = new Shopper(one.port(), two.port());
         // A quorum of servers that have just started grants no locks at first.
         await().atMost(Duration.ofMinutes(2))
-                .until(() -> shoppers.post("/orders/2/pay", 2).stream().allMatch(answer -> answer.statusCode() == 200));
+                .until(() -> shoppers.post("/orders/2/pay", 2).stream().allMatch(response -> response.statusCode() == 200));
     }
 
     @AfterAll
@@ -56,10 +56,10 @@ abstract class TwoHundredRequests {
 
     @Test
     void payOneOrderOnce() throws Exception {
-        List<HttpResponse<String>> answers = shoppers.post("/orders/1/pay", MANY);
+        List<HttpResponse<String>> responses = shoppers.post("/orders/1/pay", MANY);
 
-        assertThat(answers).extracting(HttpResponse::statusCode).containsOnly(200);
-        assertThat(answers).map(shoppers::read).filteredOn(this::isCharged).hasSize(1);
+        assertThat(responses).extracting(HttpResponse::statusCode).containsOnly(200);
+        assertThat(responses).map(shoppers::read).filteredOn(this::isCharged).hasSize(1);
         assertThat(payments()).isEqualTo(1);
     }
 
@@ -72,10 +72,10 @@ abstract class TwoHundredRequests {
 
     @Test
     void sellWhatIsThereAndNoMore() throws Exception {
-        List<HttpResponse<String>> answers = shoppers.post("/stock/chair/reserve", MANY);
+        List<HttpResponse<String>> responses = shoppers.post("/stock/chair/reserve", MANY);
 
-        assertThat(answers).filteredOn(answer -> answer.statusCode() == 201).hasSize(100);
-        assertThat(answers).filteredOn(answer -> answer.statusCode() == 422).hasSize(100);
+        assertThat(responses).filteredOn(response -> response.statusCode() == 201).hasSize(100);
+        assertThat(responses).filteredOn(response -> response.statusCode() == 422).hasSize(100);
         assertThat(chairs().get("quantity").asInt()).isZero();
         assertThat(chairs().get("reservations").asInt()).isEqualTo(100);
     }
@@ -91,10 +91,10 @@ abstract class TwoHundredRequests {
 
     @Test
     void writeOneReport() throws Exception {
-        List<HttpResponse<String>> answers = shoppers.post("/reports", 20);
+        List<HttpResponse<String>> responses = shoppers.post("/reports", 20);
 
-        assertThat(answers).filteredOn(answer -> answer.statusCode() == 201).hasSize(1);
-        assertThat(answers).filteredOn(answer -> answer.statusCode() == 200).hasSize(19);
+        assertThat(responses).filteredOn(response -> response.statusCode() == 201).hasSize(1);
+        assertThat(responses).filteredOn(response -> response.statusCode() == 200).hasSize(19);
         assertThat(shoppers.get("/reports")).hasSize(1);
     }
 

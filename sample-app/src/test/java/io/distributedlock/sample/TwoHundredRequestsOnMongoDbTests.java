@@ -8,7 +8,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("stores")
 class TwoHundredRequestsOnMongoDbTests extends TwoHundredRequests {
 
-    /** The sample starts its own. */
+    /** The sample starts its own server. */
     @RegisterExtension
     static final BeforeAllCallback installed = context -> MongoDbServerExtension.requireOnPath();
 

@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The same methods without their annotation: behind their proxies, in a transaction, without a lock. */
+/** Calls the same methods on the unproxied beans: in a transaction, but without a lock. */
 @RestController
 class UnlockedController {
 

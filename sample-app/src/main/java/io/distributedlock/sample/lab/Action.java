@@ -5,25 +5,25 @@ import java.util.Locale;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.server.ResponseStatusException;
 
-/** What a visitor can do to an instance. All but the last end some time after the lease of the instance. */
+/** What a visitor can do to an instance. All but {@link #STOP} end some time after its lease has expired. */
 enum Action {
 
-    /** Pauses its process. */
+    /** Pauses the process. */
     STALL,
 
-    /** Kills its process, and starts another one. */
+    /** Kills the process, and starts a new one. */
     CRASH,
 
-    /** Cuts it off from the lock store. */
+    /** Partitions the instance from the lock store. */
     CUT,
 
-    /** Shuts it down in order, for good. */
+    /** Shuts the instance down gracefully, without a restart. */
     STOP;
 
     /**
-     * Finds an action by its name in the address of a request.
+     * Finds an action by its name in the request path.
      *
-     * @throws ResponseStatusException if there is none
+     * @throws ResponseStatusException if there is no such action
      */
     static Action of(String name) {
         return Arrays.stream(values())
@@ -34,7 +34,7 @@ enum Action {
                         "There is no action '%s', only %s".formatted(name, Arrays.toString(values()))));
     }
 
-    /** {@return the name in the address of a request} */
+    /** {@return the name in the request path} */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

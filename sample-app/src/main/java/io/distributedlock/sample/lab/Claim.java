@@ -2,7 +2,7 @@ package io.distributedlock.sample.lab;
 
 import io.distributedlock.LockMode;
 
-/** An instance wants the lock, has it, or has had it. */
+/** An instance's claim to the lock: waiting, granted or ended. */
 final class Claim {
 
     final String instance;
@@ -16,10 +16,10 @@ final class Claim {
     /** The fencing token as the page shows it: real ones have too many digits to compare at a glance. */
     int number;
 
-    /** What the instance takes to be in stock. It reads that once, when it begins. */
+    /** The stock as the instance sees it. It reads the value once, when its work begins. */
     int stock;
 
-    /** When the lease ends if it is not renewed, in milliseconds; 0 before the grant. */
+    /** When the lease expires unless it is renewed, in epoch milliseconds; 0 before the grant. */
     long until;
 
     /** Whether the instance has released or lost the lock, or no longer waits for it. */
@@ -27,7 +27,7 @@ final class Claim {
 
     boolean granted;
 
-    /** Whether the store was told of the end, so that the lock passed on before the end of the lease. */
+    /** Whether the lock was released in the store, and so passed on before the lease expired. */
     boolean released;
 
     Claim(String instance, String holder, LockMode mode, long since) {

@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Sends all events to all visitors, and to a new one what its page shows of the past. */
+/** Broadcasts events to all visitors, and replays the recent history to a new visitor. */
 @Component
 class EventStream {
 
@@ -55,7 +55,7 @@ class EventStream {
         send(sent.json());
     }
 
-    /** The state and the last claim of an instance are needed for longer. */
+    /** The state and the latest claim of an instance are kept beyond the history window. */
     private boolean isCurrent(LabEvent event) {
         return event.holder() == null
                 ? event.equals(states.get(event.instance()))
@@ -88,7 +88,7 @@ class EventStream {
         countVisitors();
     }
 
-    /** So that a visitor knows that others press, too. */
+    /** Tells visitors that others can press the buttons, too. */
     private void countVisitors() {
         send(json.writeValueAsString(LabEvent.visitors(visitors.size())));
     }
@@ -97,13 +97,13 @@ class EventStream {
         return visitors.isEmpty() && System.currentTimeMillis() - lastVisit > millis;
     }
 
-    synchronized void forget() {
+    synchronized void clear() {
         past.clear();
         states.clear();
         claims.clear();
     }
 
-    /** Otherwise the server waits for the end of these requests before it shuts down. */
+    /** Closes the streams. Otherwise the server would wait for these requests to complete before it shuts down. */
     @EventListener(ContextClosedEvent.class)
     synchronized void close() {
         closed = true;

@@ -9,21 +9,21 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
-/** The stock that all instances sell from. It is behind a real fence, in the database of the sample. */
+/** The stock that all instances sell from. A real fence in the sample's database protects it. */
 @Component
 final class FencedResource {
 
-    /** What became of a change. */
+    /** The outcome of a write. */
     enum Outcome {
         ACCEPTED,
 
         /** The fence has seen a greater token. */
         REFUSED,
 
-        /** It overwrote what another instance had written since. */
+        /** The write overwrote a newer one by another instance. */
         CLASH,
 
-        /** There was none: one of several holders has only read. */
+        /** Nothing was written: the holder of a shared lock only read. */
         READ;
 
         @Override
@@ -37,7 +37,7 @@ final class FencedResource {
     private final Fence fence;
     private final String sample;
 
-    /** Where the tokens come from: those of different stores cannot be compared. */
+    /** The store that issued the tokens. Tokens of different stores are not comparable. */
     private String store = "";
 
     private long lastToken;
@@ -46,7 +46,7 @@ final class FencedResource {
     private long lastWrite;
     private int stock = FULL;
 
-    /** @param sample keeps the resources of several samples apart */
+    /** @param sample separates the resources of several running samples */
     FencedResource(Fence fence, @Value("${sample.instance}") String sample) {
         this.fence = fence;
         this.sample = sample;
@@ -61,7 +61,7 @@ final class FencedResource {
         return stock;
     }
 
-    /** Reads the stock for a new sale. Before it runs out, there is a delivery. */
+    /** Reads the stock for a new sale, and refills it before it runs out. */
     int read() {
         if (stock < 10) {
             stock = FULL;

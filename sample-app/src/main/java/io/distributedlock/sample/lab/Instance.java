@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A row of the page, and its process if that runs. */
+/** A row on the page, and its process while that is running. */
 final class Instance {
 
     enum State {
@@ -27,7 +27,7 @@ final class Instance {
     private final EventStream events;
     private State state = State.STARTING;
 
-    /** Whether it reaches the lock store, as far as it has told. */
+    /** Whether the instance can reach the lock store, according to its last report. */
     boolean storeReplies = true;
 
     private @Nullable InstanceProcess process;
@@ -45,7 +45,7 @@ final class Instance {
         return state == State.LEAVING || state == State.GONE;
     }
 
-    /** What leaves can only be gone next. */
+    /** Changes the state. After {@code LEAVING}, the only possible state is {@code GONE}. */
     void become(State next) {
         if (!isLeaving() || next == State.GONE) {
             state = next;
@@ -64,41 +64,44 @@ final class Instance {
     }
 
     /**
-     * Makes trouble for a running process.
+     * Injects a fault into a running process.
      *
-     * @return ends the trouble, unless the process has ended meanwhile
+     * @return a task that ends the fault, unless the process has exited meanwhile
      */
-    Runnable disturb(Action action) {
-        InstanceProcess disturbed = process;
-        if (disturbed == null || !isUp()) {
+    Runnable injectFault(Action action) {
+        InstanceProcess target = process;
+        if (target == null || !isUp()) {
             return () -> {};
         }
         switch (action) {
             case STALL -> {
-                disturbed.pause();
+                target.pause();
                 become(State.STALLED);
-                return () -> recover(disturbed, disturbed::resume);
+                return () -> recover(target, target::resume);
             }
             case CUT -> {
-                disturbed.send(List.of("cut", "true"));
+                target.send(List.of("cut", "true"));
                 become(State.CUT);
-                return () -> recover(disturbed, () -> disturbed.send(List.of("cut", "false")));
+                return () -> recover(target, () -> target.send(List.of("cut", "false")));
             }
             default -> {
-                disturbed.kill(); // which is noticed as any other crash is
+                target.kill(); // detected like any other crash
                 return () -> {};
             }
         }
     }
 
-    private void recover(InstanceProcess disturbed, Runnable remedy) {
-        if (process == disturbed) {
+    private void recover(InstanceProcess target, Runnable recovery) {
+        if (process == target) {
             become(State.UP);
-            remedy.run();
+            recovery.run();
         }
     }
 
-    /** Shuts the process down in order, with its network: so it can release its lock. Returns whether there was one. */
+    /**
+     * Shuts the process down gracefully, with its network restored so that it can release its lock. Returns whether
+     * there was a process.
+     */
     boolean leave() {
         become(State.LEAVING);
         if (process != null) {
@@ -113,7 +116,7 @@ final class Instance {
         become(isLeaving() ? State.GONE : State.CRASHED);
     }
 
-    /** Kills the process if it does not end in time. */
+    /** Kills the process if it does not exit in time. */
     void awaitEnd(long nanoTime) {
         if (process != null) {
             process.awaitEnd(nanoTime);

@@ -15,13 +15,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
-/** The JVM of one instance. It ends with this one, because it reads its commands from a pipe. */
+/** The JVM of one instance. It exits when this JVM does, because its command pipe is then closed. */
 final class InstanceProcess {
 
-    /** Other systems have no signals. */
+    /** Pausing needs POSIX signals. */
     static final boolean CAN_BE_PAUSED = File.separatorChar == '/';
 
-    /** Lets the process go on when this JVM closes the pipe, or has ended. */
+    /** Pauses the process, and resumes it when this JVM closes the pipe or exits. */
     private static final String PAUSE = "kill -STOP $0 && cat; kill -CONT $0";
 
     /** Finds the main class in the jar that {@code java -jar} runs. */
@@ -37,9 +37,9 @@ final class InstanceProcess {
     /**
      * Starts the process.
      *
-     * @param arguments of {@link LabInstance#main}
-     * @param reports takes the values of each report
-     * @param end runs after the last report, when the process has ended
+     * @param arguments the arguments of {@link LabInstance#main}
+     * @param reports receives the values of each report
+     * @param end runs after the last report, when the process has exited
      */
     static InstanceProcess start(List<String> arguments, Consumer<List<String>> reports, Runnable end) {
         List<String> command = new ArrayList<>(List.of(
@@ -51,7 +51,7 @@ final class InstanceProcess {
                 // A killed JVM would leave its file behind.
                 "-XX:-UsePerfData",
                 "-Dh2.bindAddress=127.0.0.1",
-                // Clients log each lost connection, and here that is the point.
+                // Clients log each lost connection, and here those are intentional.
                 "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
                 "-Dslf4j.internal.verbosity=WARN",
                 "-cp",
@@ -93,7 +93,7 @@ final class InstanceProcess {
             process.getOutputStream().write((String.join("\t", command) + "\n").getBytes(StandardCharsets.UTF_8));
             process.getOutputStream().flush();
         } catch (IOException e) {
-            // It has ended, and the reader notices.
+            // The process has exited, which the reader thread detects.
         }
     }
 
@@ -111,7 +111,7 @@ final class InstanceProcess {
         }
     }
 
-    /** Lets it release its lock and end. */
+    /** Lets the process release its lock and exit. */
     void stop() {
         close(process);
         resume();
@@ -122,7 +122,7 @@ final class InstanceProcess {
         resume();
     }
 
-    /** Waits until {@link System#nanoTime()} has this value, then kills the process. */
+    /** Waits for the exit until this {@link System#nanoTime()} deadline, then kills the process. */
     void awaitEnd(long nanoTime) {
         try {
             if (!process.waitFor(nanoTime - System.nanoTime(), TimeUnit.NANOSECONDS)) {
@@ -138,7 +138,7 @@ final class InstanceProcess {
         try {
             process.getOutputStream().close();
         } catch (IOException e) {
-            // It has ended.
+            // The process has already exited.
         }
     }
 }

@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
-/** What the page asks for. The effect of a post comes as an event, for all visitors. */
+/** The laboratory's HTTP API. The effect of a POST is sent to all visitors as an event. */
 @RestController
 @RequestMapping("/lab")
 class LabController {
@@ -32,7 +32,7 @@ class LabController {
         laboratory.add();
     }
 
-    /** @param id an instance, or {@code holder} for the one that has the lock, or gets it next */
+    /** @param id an instance, or {@code holder} for the current or next holder of the lock */
     @PostMapping("/instances/{id}/{action}")
     @ResponseStatus(HttpStatus.ACCEPTED)
     void act(@PathVariable String id, @PathVariable String action) {

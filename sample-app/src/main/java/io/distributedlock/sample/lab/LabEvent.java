@@ -6,11 +6,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the page is told.
+ * An event that is sent to the page.
  *
- * @param at milliseconds of the clock that all instances share
- * @param instance the one that it is about, if any
- * @param holder the claim that it is about, if any
+ * @param at the time in milliseconds, on the clock that all instances share
+ * @param instance the instance concerned, if any
+ * @param holder the claim concerned, if any
  * @param details further values, depending on the type
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -29,7 +29,7 @@ record LabEvent(
         return new LabEvent("visitors", System.currentTimeMillis(), null, null, Map.of("count", count));
     }
 
-    /** The instance is in another state now. */
+    /** Creates the event for a change of an instance's state. */
     static LabEvent of(String instance, String state) {
         return new LabEvent("instance", System.currentTimeMillis(), instance, null, Map.of("is", state));
     }

@@ -7,13 +7,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What visitors choose, and what the page has to know besides.
+ * The settings that visitors choose, and related state that the page needs.
  *
- * @param store one of the stores
- * @param stores those that run here, as in {@code lock.backend}
- * @param fence whether the resource refuses old tokens
- * @param storeReplies whether the instances reach the store
- * @param planned what happens to the next holder, if anything
+ * @param store the selected store
+ * @param stores the available stores, named as in {@code lock.backend}
+ * @param fence whether the resource rejects stale tokens
+ * @param storeReplies whether the instances can reach the store
+ * @param planned the action to apply to the next holder, if any
  */
 record LabSettings(
         LockKind kind,
@@ -23,7 +23,7 @@ record LabSettings(
         boolean storeReplies,
         @Nullable Action planned) {
 
-    /** What a visitor wants to be different; {@code null} for what stays. */
+    /** A visitor's change to the settings; {@code null} leaves a value unchanged. */
     record Change(
             @Nullable LockKind kind,
             @Nullable String store,

@@ -10,7 +10,7 @@ import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
-/** The stores that run here: the one of the shop, and its database. */
+/** The stores that the laboratory offers: the shop's lock store, and its database. */
 @Component
 final class LabStores {
 
@@ -29,7 +29,7 @@ final class LabStores {
                         Objects.requireNonNullElse(database.getPassword(), "")));
     }
 
-    /** The one of the shop comes first. */
+    /** The shop's lock store comes first. */
     List<String> names() {
         return List.copyOf(stores.keySet());
     }

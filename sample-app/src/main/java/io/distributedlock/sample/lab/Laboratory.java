@@ -20,7 +20,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
-/** Runs the instances and makes trouble for them. They start with the first visitor, and end a minute after the last. */
+/**
+ * Runs the instances and injects faults. They start with the first visitor, and stop a minute after the last has left.
+ */
 @Component
 final class Laboratory {
 
@@ -28,14 +30,14 @@ final class Laboratory {
     private static final String NAMES = "ABCDEFGHIJKL";
     private static final int FIRST_INSTANCES = 3;
 
-    /** Long enough for another instance to get the lock, and to work with it, before this one is back. */
-    private static final long TROUBLE_MILLIS = LabInstance.LEASE_TIME.toMillis() + 2_500;
+    /** Long enough for another instance to acquire and use the lock before the affected one recovers. */
+    private static final long FAULT_MILLIS = LabInstance.LEASE_TIME.toMillis() + 2_500;
 
     private static final long UNWATCHED_MILLIS = 60_000;
     private static final long CHECK_MILLIS = 10_000;
     private static final Duration SHUTDOWN_TIME = Duration.ofSeconds(3);
 
-    /** So that visitors see the grant before the trouble. */
+    /** A delay that lets visitors see the grant before the fault. */
     private static final long AFTER_GRANT_MILLIS = 800;
 
     private final EventStream events;
@@ -48,9 +50,9 @@ final class Laboratory {
     private LabSettings settings;
 
     /**
-     * Starts nothing yet.
+     * Creates the laboratory, without starting instances.
      *
-     * @param sample keeps the locks of several samples apart
+     * @param sample separates the locks of several running samples
      * @param workTime how long an instance works under one lock, on average
      */
     Laboratory(
@@ -113,14 +115,16 @@ final class Laboratory {
         }
     }
 
-    /** What an instance is to do now. */
+    /** Returns the {@code work} command for the current settings. */
     private List<String> work() {
         List<String> command = new ArrayList<>(List.of("work", settings.kind().name()));
         command.addAll(stores.get(settings.store()).fields());
         return command;
     }
 
-    /** Does it to one instance, or to the {@code holder} of the lock: to the next one, if no running instance has it. */
+    /**
+     * Applies an action to an instance, or to the lock's {@code holder}: the next one, if no running instance holds it.
+     */
     synchronized void act(String id, Action action) {
         if (id.equals("holder")) {
             locks.holders()
@@ -136,8 +140,8 @@ final class Laboratory {
                     HttpStatus.NOT_FOUND, "There is no instance '%s', only %s".formatted(id, instances.keySet()));
         }
         if (action != Action.STOP) {
-            Runnable end = instance.disturb(action);
-            after(TROUBLE_MILLIS, end);
+            Runnable end = instance.injectFault(action);
+            after(FAULT_MILLIS, end);
         } else if (!instance.leave()) {
             ended(instance);
         }
@@ -163,7 +167,7 @@ final class Laboratory {
         }
     }
 
-    /** One instance may just have lost its connection: the store is down when no running instance reaches it. */
+    /** The store counts as down only if no running instance can reach it: one may just have lost its connection. */
     private void storeReplied(Instance instance, boolean replied) {
         instance.storeReplies = replied;
         boolean replies = replied || instances.values().stream().anyMatch(any -> any.isUp() && any.storeReplies);
@@ -180,7 +184,7 @@ final class Laboratory {
         if (instance.isLeaving()) {
             instances.remove(instance.id);
         } else {
-            after(TROUBLE_MILLIS, () -> restart(instance));
+            after(FAULT_MILLIS, () -> restart(instance));
         }
     }
 
@@ -207,7 +211,7 @@ final class Laboratory {
         if (events.isUnwatchedFor(UNWATCHED_MILLIS)) {
             instances.values().forEach(Instance::leave);
             instances.clear();
-            events.forget();
+            events.clear();
         } else {
             after(CHECK_MILLIS, this::endIfUnwatched);
         }

@@ -9,11 +9,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Makes events for the page of what the instances report about the lock. */
+/** Turns the instances' reports about the lock into events for the page. */
 @Component
 final class LockHistory {
 
-    /** As the store counts it. The holder stops earlier, since it does not know how long its last renewal was under way. */
+    /**
+     * The lease time in the store. The holder stops earlier, since it does not know how long its last renewal was in
+     * transit.
+     */
     private static final long LEASE_MILLIS = LabInstance.LEASE_TIME.toMillis();
 
     private final EventStream events;
@@ -22,7 +25,7 @@ final class LockHistory {
     private int claimCount;
     private int grantCount;
 
-    /** Whose end lets the next one in: the last that was granted or has ended. */
+    /** The predecessor of the next grant: the claim that was last granted or released. */
     private @Nullable Claim previous;
 
     LockHistory(EventStream events, FencedResource resource) {
@@ -108,12 +111,12 @@ final class LockHistory {
                         hasExpired ? "expiry" : "release"));
     }
 
-    /** Whether the claim has waited for the end of the one before. The report of its release may still be on the way. */
+    /** Whether the claim waited for its predecessor to end. The report of that release may still be in transit. */
     private static boolean isHandOff(Claim before, Claim claim, boolean hasExpired) {
         return claim.since < before.until && (before.released || hasExpired || claim.mode == LockMode.EXCLUSIVE);
     }
 
-    /** Whether the next holder told of its grant before this one told of its release. */
+    /** Whether the next holder reported its grant before this one reported its release. */
     private boolean isLate(Claim claim) {
         return previous != null
                 && previous.number > claim.number
@@ -136,7 +139,7 @@ final class LockHistory {
         events.publish(new LabEvent(type, System.currentTimeMillis(), claim.instance, claim.holder, details));
     }
 
-    /** Returns the instances that have the lock now. */
+    /** Returns the instances that currently hold the lock. */
     Stream<String> holders() {
         long now = System.currentTimeMillis();
         return claims.values().stream().filter(claim -> claim.isHeld(now)).map(claim -> claim.instance);

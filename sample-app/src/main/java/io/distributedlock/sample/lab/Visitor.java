@@ -8,12 +8,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
-/** One open page. It has a thread of its own, so one that reads slowly, or not at all, delays no other. */
+/** One open page. Each has a dedicated thread, so a slow or stalled reader does not delay the others. */
 final class Visitor {
 
     private static final int MAX_UNSENT = 10_000;
 
-    /** A page that has vanished is only noticed when something is sent to it. */
+    /** A dead connection is only detected when something is written to it. */
     private static final long HEARTBEAT_SECONDS = 10;
 
     private final SseEmitter emitter = new SseEmitter(0L);
@@ -23,9 +23,9 @@ final class Visitor {
     private volatile boolean closed;
 
     /**
-     * Starts to send.
+     * Creates a visitor. Sending starts with {@link #open()}.
      *
-     * @param events what it gets first
+     * @param events the events to send first
      * @param left called when the page is closed
      */
     Visitor(List<String> events, Consumer<Visitor> left) {
@@ -39,14 +39,17 @@ final class Visitor {
         return emitter;
     }
 
-    /** Gives up a page that does not keep up: it connects again, and gets what is current then. */
+    /** Queues an event. A page that cannot keep up is disconnected; it reconnects and gets the current state. */
     void send(String event) {
         if (!unsent.offer(event)) {
             close();
         }
     }
 
-    /** An interrupt could break the connection in the middle of an event, and the server then waits for its end. */
+    /**
+     * Does not interrupt the thread: that could break the connection mid-event, and the server would then wait for the
+     * request to end.
+     */
     void close() {
         closed = true;
         unsent.clear();

@@ -1,6 +1,6 @@
 /**
- * The lock laboratory, the first page of the sample: real instances, which visitors pause, kill and cut off. No part of an
- * ordinary application.
+ * The lock laboratory, the sample's home page: real instances, which visitors pause, kill and partition. An ordinary
+ * application needs none of this.
  */
 @NullMarked
 package io.distributedlock.sample.lab;

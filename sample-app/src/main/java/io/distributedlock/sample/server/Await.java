@@ -3,7 +3,7 @@ package io.distributedlock.sample.server;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/** Waits for another process, which can only be asked again and again. */
+/** Polls for a condition that depends on another process. */
 final class Await {
 
     private Await() {}

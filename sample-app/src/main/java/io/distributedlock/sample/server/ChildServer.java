@@ -15,12 +15,12 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A server program as a child process that ends with this JVM. */
+/** A server that runs as a child process and exits with this JVM. */
 final class ChildServer {
 
     /**
-     * Ends the server when this JVM has ended, however that came about: then the pipe to {@code cat} is closed. A Ctrl-C
-     * at the terminal is for this JVM only, which gives its locks back before it ends the server.
+     * Stops the server when this JVM exits for any reason, which closes the pipe to {@code cat}. A Ctrl-C in the
+     * terminal reaches only this JVM, which releases its locks before it stops the server.
      */
     private static final String TIED_TO_THIS_JVM = "trap '' INT; command -v setsid >/dev/null && set -- setsid \"$@\";"
             + " \"$@\" </dev/null & cat >/dev/null; kill $!; wait $!";
@@ -43,10 +43,10 @@ final class ChildServer {
                 .findFirst();
     }
 
-    /** Returns the first group of the pattern in what the program says of itself. */
+    /** Returns the first group of the pattern in the program's {@code --version} output. */
     static String version(String program, Pattern pattern) throws IOException {
-        Process asked = new ProcessBuilder(program, "--version").start();
-        Matcher version = pattern.matcher(new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+        Process process = new ProcessBuilder(program, "--version").start();
+        Matcher version = pattern.matcher(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
         return version.find() ? version.group(1) : "of unknown version";
     }
 

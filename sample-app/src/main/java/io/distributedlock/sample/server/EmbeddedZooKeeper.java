@@ -41,7 +41,7 @@ final class EmbeddedZooKeeper implements StoreServer {
         return "ZooKeeper " + Version.getVersion() + " (embedded)";
     }
 
-    /** Each start writes one more, and has read it by now. */
+    /** Each start generates another configuration file, which has been read by now. */
     private static void deleteGeneratedConfiguration(Path directory) throws IOException {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "zookeeper.configuration*")) {
             for (Path file : files) {

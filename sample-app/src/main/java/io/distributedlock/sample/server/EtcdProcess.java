@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The etcd on the PATH, as a cluster of one. */
+/** Runs the etcd on the PATH as a single-member cluster. */
 final class EtcdProcess implements StoreServer {
 
     private static final Pattern VERSION = Pattern.compile("Version: (\\S+)");

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import org.bson.Document;
 import org.jspecify.annotations.Nullable;
 
-/** The MongoDB on the PATH, as a replica set of one. */
+/** Runs the MongoDB on the PATH as a single-member replica set. */
 final class MongoDbProcess implements StoreServer {
 
     private static final Pattern VERSION = Pattern.compile("db version v(\\S+)");
@@ -38,13 +38,13 @@ final class MongoDbProcess implements StoreServer {
                             "--dbpath=" + data,
                             "--replSet=sample",
                             "--oplogSize=64",
-                            // Else it gives clients 15 s to find another member.
+                            // Otherwise a shutdown gives clients 15 s to find another member.
                             "--setParameter=shutdownTimeoutMillisForSignaledShutdown=0"));
         }
         return "MongoDB %s (%s)".formatted(ChildServer.version(executable, VERSION), executable);
     }
 
-    /** Returns whether it is the primary by now. */
+    /** Initiates the replica set if necessary. Returns whether the server is the primary yet. */
     private static boolean becomePrimary(MongoDatabase admin) {
         try {
             Document state = admin.runCommand(new Document("hello", 1));

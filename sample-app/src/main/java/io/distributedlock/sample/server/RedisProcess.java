@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import redis.embedded.core.ExecutableProvider;
 
-/** A Redis server: the one on the PATH, else the binary that embedded-redis brings. */
+/** A Redis server: the one on the PATH, otherwise the binary of embedded-redis. */
 final class RedisProcess implements StoreServer {
 
     private static final Pattern VERSION = Pattern.compile("v=(\\S+)");
@@ -24,7 +24,7 @@ final class RedisProcess implements StoreServer {
         String executable = installed.isPresent() ? installed.get() : unpacked(directory);
         server = ChildServer.start(
                 directory.resolve("redis.log"),
-                () -> saysPong(port),
+                () -> repliesToPing(port),
                 List.of(
                         executable,
                         "--port",
@@ -46,7 +46,7 @@ final class RedisProcess implements StoreServer {
                 .getAbsolutePath();
     }
 
-    private static boolean saysPong(int port) {
+    private static boolean repliesToPing(int port) {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout(1000);
             socket.getOutputStream().write("PING\r\n".getBytes(StandardCharsets.US_ASCII));

@@ -9,9 +9,9 @@ import java.nio.file.StandardCopyOption;
 import java.util.Properties;
 
 /**
- * Which store runs where, as the instance that runs it tells the others by a file.
+ * The running store and its port. The instance that runs it writes this to a file for the others.
  *
- * @param product for people, like {@code ZooKeeper 3.9.5 (embedded)}
+ * @param product a display name, such as {@code ZooKeeper 3.9.5 (embedded)}
  */
 record RunningStore(StoreKind kind, String product, int port) {
 
@@ -31,10 +31,10 @@ record RunningStore(StoreKind kind, String product, int port) {
         properties.setProperty("kind", kind.name());
         properties.setProperty("product", product);
         properties.setProperty("port", String.valueOf(port));
-        Path whole = file.resolveSibling(file.getFileName() + ".new");
-        try (Writer writer = Files.newBufferedWriter(whole)) {
+        Path temporary = file.resolveSibling(file.getFileName() + ".new");
+        try (Writer writer = Files.newBufferedWriter(temporary)) {
             properties.store(writer, null);
         }
-        Files.move(whole, file, StandardCopyOption.REPLACE_EXISTING);
+        Files.move(temporary, file, StandardCopyOption.REPLACE_EXISTING);
     }
 }

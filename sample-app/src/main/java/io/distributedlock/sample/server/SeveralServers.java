@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Servers that know nothing of each other, at ports in a row. */
+/** Independent servers on consecutive ports. */
 record SeveralServers(List<RedisProcess> servers) implements StoreServer {
 
     @Override

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The store that all instances with the same data directory share. The instance that has the directory's lock file runs
- * it, the others join. The operating system frees the file when a process ends, also by {@code kill -9}: then one of the
- * others runs the store on, at the same address and with the same data.
+ * The store shared by all instances with the same data directory. The instance that holds the directory's file lock
+ * runs the store, and the others connect to it. The operating system releases that lock when the process exits, even
+ * after {@code kill -9}. Another instance then restarts the store, at the same address and with the same data.
  */
 final class SharedStore implements AutoCloseable {
 
@@ -26,19 +26,19 @@ final class SharedStore implements AutoCloseable {
     private static final Duration START_TIME = Duration.ofSeconds(30);
 
     private final Path directory;
-    private final Path notice;
+    private final Path detailsFile;
     private final FileChannel lockFile;
     private @Nullable StoreServer server;
     private volatile boolean closed;
 
     private SharedStore(Path directory) throws IOException {
         this.directory = Files.createDirectories(directory.toAbsolutePath().normalize());
-        this.notice = this.directory.resolve("store.properties");
+        this.detailsFile = this.directory.resolve("store.properties");
         this.lockFile = FileChannel.open(
                 this.directory.resolve("store.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     }
 
-    /** Starts the store, or joins the one that runs. */
+    /** Starts the store, or joins the running one. */
     static SharedStore open(Path directory, StoreKind wanted) {
         try {
             SharedStore store = new SharedStore(directory);
@@ -62,20 +62,20 @@ final class SharedStore implements AutoCloseable {
         return server != null;
     }
 
-    /** Answers as soon as the store does. */
+    /** Waits until the store accepts connections, and returns its details. */
     RunningStore running() throws IOException {
-        if (!Await.within(START_TIME, () -> Files.exists(notice) && isAnswering())) {
+        if (!Await.within(START_TIME, () -> Files.exists(detailsFile) && acceptsConnections())) {
             throw new IOException(
-                    "Another instance of the sample uses %s, but its lock store does not answer; end that one,"
+                    "Another instance of the sample uses %s, but its lock store does not reply; stop that instance,"
                                     .formatted(directory)
                             + " or set sample.data-directory to another directory");
         }
-        return RunningStore.read(notice);
+        return RunningStore.read(detailsFile);
     }
 
-    private boolean isAnswering() {
+    private boolean acceptsConnections() {
         try (Socket socket = new Socket(
-                InetAddress.getLoopbackAddress(), RunningStore.read(notice).port())) {
+                InetAddress.getLoopbackAddress(), RunningStore.read(detailsFile).port())) {
             return socket.isConnected();
         } catch (IOException e) {
             return false;
@@ -91,32 +91,32 @@ final class SharedStore implements AutoCloseable {
     }
 
     private void start(StoreKind kind) throws IOException {
-        int port = kind.usualPort();
+        int port = kind.defaultPort();
         if (!areFree(kind, port)) {
             port = anyFreePort(kind);
-            log.info("Port {} is in use by another program: taking port {}", kind.usualPort(), port);
+            log.info("Port {} is in use by another program: taking port {}", kind.defaultPort(), port);
         }
-        Files.deleteIfExists(notice);
+        Files.deleteIfExists(detailsFile);
         run(kind, port);
     }
 
     private void run(StoreKind kind, int port) throws IOException {
         server = kind.newServer();
         String product = server.start(Files.createDirectories(directory.resolve(kind.backend())), port);
-        new RunningStore(kind, product, port).write(notice);
+        new RunningStore(kind, product, port).write(detailsFile);
     }
 
     private void standBy(RunningStore joined) {
-        Thread thread = new Thread(() -> runOn(joined), "store-stand-by");
+        Thread thread = new Thread(() -> takeOver(joined), "store-stand-by");
         thread.setDaemon(true);
         thread.start();
     }
 
-    /** Waits, for as long as it takes, until the instance that runs the store has ended. */
-    private void runOn(RunningStore joined) {
+    /** Waits indefinitely until the instance that runs the store has exited, then takes over. */
+    private void takeOver(RunningStore joined) {
         try {
-            lockFile.lock(); // and kept: as long as this instance runs the store, the others join it
-            // A killed server gives its port back a moment after its instance.
+            lockFile.lock(); // held for as long as this instance runs the store
+            // The port of a killed instance's server is freed a moment later.
             Await.within(START_TIME, () -> areFree(joined.kind(), joined.port()));
             synchronized (this) {
                 if (!closed) {

@@ -14,8 +14,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * Runs the store before any bean is made, and ends it after the last is gone: the locks are given back to a server that
- * still answers. Does nothing when the configuration names a server, or wants locks in memory.
+ * Starts the store before any bean is created and stops it after the last is destroyed, so that locks are released
+ * while the server is still up. Does nothing if the configuration names a server or selects in-memory locks.
  */
 public final class StoreInitializer implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
@@ -23,7 +23,7 @@ public final class StoreInitializer implements ApplicationContextInitializer<Con
 
     @Override
     public void initialize(ConfigurableApplicationContext context) {
-        // H2 would serve its file on all interfaces, and name itself by a host name that need not resolve.
+        // By default, H2 serves its file on all interfaces, and advertises a host name that may not resolve.
         System.setProperty("h2.bindAddress", "127.0.0.1");
         ConfigurableEnvironment environment = context.getEnvironment();
         String backend = environment.getRequiredProperty("lock.backend");
@@ -31,7 +31,7 @@ public final class StoreInitializer implements ApplicationContextInitializer<Con
         if (kind.isEmpty()) {
             log.info("Locks live in the backend '{}': the sample runs no server for it", backend);
         } else if (environment.containsProperty(kind.get().addressKey())) {
-            // Not the address itself: it may have a password in it.
+            // Does not log the address, which may contain a password.
             log.info(
                     "Locks live in {}, at the address of {}",
                     backend,
@@ -43,7 +43,7 @@ public final class StoreInitializer implements ApplicationContextInitializer<Con
     }
 
     private static void share(SharedStore store, ConfigurableApplicationContext context) {
-        // What is registered first is destroyed last.
+        // The bean that is registered first is destroyed last.
         ((DefaultListableBeanFactory) context.getBeanFactory()).registerDisposableBean("sharedStore", store::close);
         RunningStore running = running(store);
         String address = running.kind().address(running.port());

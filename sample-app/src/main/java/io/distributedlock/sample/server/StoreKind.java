@@ -15,35 +15,35 @@ public enum StoreKind {
     ETCD(2379, 1, "lock.etcd.endpoints", "http://"),
     MONGODB(27017, 1, "spring.mongodb.uri", "mongodb://");
 
-    private final int usualPort;
+    private final int defaultPort;
     private final int servers;
     private final String addressKey;
     private final String scheme;
 
-    StoreKind(int usualPort, int servers, String addressKey, String scheme) {
-        this.usualPort = usualPort;
+    StoreKind(int defaultPort, int servers, String addressKey, String scheme) {
+        this.defaultPort = defaultPort;
         this.servers = servers;
         this.addressKey = addressKey;
         this.scheme = scheme;
     }
 
-    /** Returns the store of a {@code lock.backend}; empty if that needs no server of its own. */
+    /** Returns the store for a {@code lock.backend}; empty if that backend needs no separate server. */
     public static Optional<StoreKind> of(String backend) {
         return Arrays.stream(values())
                 .filter(kind -> kind.backend().equals(backend))
                 .findFirst();
     }
 
-    int usualPort() {
-        return usualPort;
+    int defaultPort() {
+        return defaultPort;
     }
 
-    /** Several servers have ports in a row. */
+    /** Returns the ports of the store's servers, which are consecutive. */
     IntStream ports(int first) {
         return IntStream.range(first, first + servers);
     }
 
-    /** The property that says where the store is. */
+    /** The property that holds the store's address. */
     public String addressKey() {
         return addressKey;
     }

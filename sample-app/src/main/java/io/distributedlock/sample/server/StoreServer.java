@@ -3,16 +3,16 @@ package io.distributedlock.sample.server;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A lock store that lives as long as this JVM, at the longest. */
+/** A lock store server that does not outlive this JVM. */
 interface StoreServer extends AutoCloseable {
 
     /**
-     * Starts it, and returns when it answers.
+     * Starts the server. Returns when it replies.
      *
-     * @param directory where it keeps its data: what an earlier server there knew, this one knows again
-     * @param port on 127.0.0.1
-     * @return what runs now, for people
-     * @throws IOException if it does not run
+     * @param directory the data directory; data from an earlier server is loaded
+     * @param port the port on 127.0.0.1
+     * @return a display name for the running server
+     * @throws IOException if the server does not start
      */
     String start(Path directory, int port) throws IOException;
 

@@ -1,6 +1,6 @@
 /**
- * Runs a real lock store beside the sample, so that nothing needs to be installed. No part of an ordinary application:
- * that has its servers, and names them in its configuration.
+ * Runs a real lock store alongside the sample, so that nothing needs to be installed. An ordinary application needs
+ * none of this: it names its existing servers in its configuration.
  */
 @NullMarked
 package io.distributedlock.sample.server;

@@ -25,7 +25,7 @@ class LockHistoryTests {
         history.report(instance, List.of(report), LabSettings.first(List.of("redis")));
     }
 
-    /** Each instance has a pipe of its own. */
+    /** Reports can arrive out of order, because each instance has a separate pipe. */
     @Test
     void lateReportOfAReleaseDoesNotChangeWhoCameBefore() {
         for (String instance : List.of("A", "B", "C")) {

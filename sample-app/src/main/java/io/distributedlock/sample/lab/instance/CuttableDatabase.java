@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** A database that an instance can be cut off from: open connections close, and new ones fail. */
+/** A data source that can simulate a network partition: open connections are closed, and new ones fail. */
 final class CuttableDatabase extends DriverManagerDataSource implements Network {
 
     private final Set<Connection> open = ConcurrentHashMap.newKeySet();
@@ -59,7 +59,7 @@ final class CuttableDatabase extends DriverManagerDataSource implements Network 
         try {
             connection.close();
         } catch (SQLException e) {
-            // It is of no use any more.
+            // The connection is discarded anyway.
         }
     }
 }

@@ -10,10 +10,13 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Obeys the laboratory, which writes a command to each line of the standard input, and ends with it. */
+/**
+ * The main class of an instance. Executes the laboratory's commands, one per line of standard input, and exits when
+ * that input ends.
+ */
 public final class LabInstance {
 
-    /** After which time a lock is free if its holder no longer renews it. */
+    /** The time after which a lock expires unless its holder renews it. */
     public static final Duration LEASE_TIME = Duration.ofSeconds(4);
 
     private final String name;
@@ -38,32 +41,32 @@ public final class LabInstance {
         this.reporter = reporter;
     }
 
-    /** Takes the name of the instance, the namespace of its locks, and how many milliseconds it works under one lock. */
-    @SuppressWarnings("SystemOut") // the laboratory reads it
+    /** The arguments are the instance's name, its lock namespace, and its work time per lock in milliseconds. */
+    @SuppressWarnings("SystemOut") // the laboratory reads the output
     public static void main(String[] arguments) {
         Reporter reporter = new Reporter(System.out);
-        System.setOut(System.err); // what a library prints is no event
+        System.setOut(System.err); // keeps library output out of the reports
         try {
             new LabInstance(List.of(arguments), reporter).run();
         } catch (IOException | InterruptedException | RuntimeException e) {
             reporter.report("failed", e);
         }
-        System.exit(0); // also with threads of a client that still run
+        System.exit(0); // even if client threads are still running
     }
 
     private void run() throws IOException, InterruptedException {
         BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         reporter.report("up");
         for (String line = commands.readLine(); line != null; line = commands.readLine()) {
-            obey(Arrays.asList(line.split("\t", -1)));
+            execute(Arrays.asList(line.split("\t", -1)));
         }
         stopWork();
         if (connection != null) {
-            connection.locks().close(); // the end of the process closes the connections
+            connection.locks().close(); // connections are closed when the process exits
         }
     }
 
-    private void obey(List<String> command) throws IOException, InterruptedException {
+    private void execute(List<String> command) throws IOException, InterruptedException {
         switch (command.get(0)) {
             case "work" -> work(LockKind.valueOf(command.get(1)), StoreAddress.of(command.subList(2, 6)));
             case "cut" -> cut(Boolean.parseBoolean(command.get(1)));

@@ -3,19 +3,19 @@ package io.distributedlock.sample.lab.instance;
 import io.distributedlock.LockRequest;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Which lock the instances take. */
+/** The kind of lock that the instances acquire. */
 public enum LockKind {
     NONE,
     EXCLUSIVE,
     SHARED,
     SEMAPHORE;
 
-    /** How many holders a semaphore has. */
+    /** The number of permits of the semaphore. */
     public static final int PERMITS = 2;
 
     private static final double READERS = .7;
 
-    /** Of a shared lock, most instances are readers, and some are writers. */
+    /** Creates a request. For a shared lock, most requests are for reading and some for writing. */
     LockRequest request(String lock) {
         LockRequest request = LockRequest.of(lock);
         return switch (this) {

@@ -1,9 +1,9 @@
 package io.distributedlock.sample.lab.instance;
 
-/** The way from one instance to its lock store. */
+/** The network between one instance and its lock store. */
 interface Network extends AutoCloseable {
 
-    /** Breaks all connections and admits no new ones, or admits them again. */
+    /** Breaks all connections and refuses new ones, or accepts them again. */
     void cut(boolean cut);
 
     boolean isCut();

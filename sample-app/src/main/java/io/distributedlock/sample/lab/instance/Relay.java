@@ -11,14 +11,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * The network between one instance and its store. While it is cut, heartbeats do not get through either: so the store also ends
- * a session that keeps locks.
+ * A TCP proxy between one instance and its store. While it is cut, heartbeats are blocked too, so the store also
+ * expires a session that holds locks.
  */
 final class Relay implements Network {
 
     private final String host;
     private final int port;
-    private final ServerSocket entrance;
+    private final ServerSocket listener;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.factory("relay"));
     private volatile boolean isCut;
@@ -26,13 +26,13 @@ final class Relay implements Network {
     Relay(String host, int port) throws IOException {
         this.host = host;
         this.port = port;
-        entrance = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         threads.execute(this::accept);
     }
 
-    /** Where the client finds the store. */
+    /** The port that the client connects to. */
     int port() {
-        return entrance.getLocalPort();
+        return listener.getLocalPort();
     }
 
     @Override
@@ -53,16 +53,16 @@ final class Relay implements Network {
         cut(true);
         threads.shutdownNow();
         try {
-            entrance.close();
+            listener.close();
         } catch (IOException e) {
-            // It is closed at the latest when this JVM ends.
+            // The socket is closed at the latest when this JVM exits.
         }
     }
 
     private void accept() {
         while (true) {
             try {
-                Socket client = entrance.accept();
+                Socket client = listener.accept();
                 threads.execute(() -> connect(client));
             } catch (IOException e) {
                 return;
@@ -93,7 +93,7 @@ final class Relay implements Network {
         try {
             from.getInputStream().transferTo(to.getOutputStream());
         } catch (IOException e) {
-            // Ends here like any other end of the connection.
+            // Treated like a normal end of the connection.
         } finally {
             closeQuietly(from);
             closeQuietly(to);
@@ -104,7 +104,7 @@ final class Relay implements Network {
         try {
             socket.close();
         } catch (IOException e) {
-            // It is of no use any more.
+            // The socket is discarded anyway.
         }
     }
 }

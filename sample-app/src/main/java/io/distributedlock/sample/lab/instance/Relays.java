@@ -10,9 +10,9 @@ import java.util.stream.IntStream;
 /** The network between one instance and a store of one or more servers. */
 record Relays(List<Relay> all) implements Network {
 
-    private static final String HERE = "127.0.0.1";
+    private static final String LOOPBACK = "127.0.0.1";
 
-    /** @param servers with or without a scheme */
+    /** @param servers the servers' addresses, with or without a scheme */
     static Relays to(List<String> servers) throws IOException {
         List<Relay> relays = new ArrayList<>();
         for (String server : servers) {
@@ -22,17 +22,17 @@ record Relays(List<Relay> all) implements Network {
         return new Relays(relays);
     }
 
-    /** Where the client finds the servers. */
+    /** Returns the addresses that the client connects to. */
     List<String> addresses(String scheme) {
-        return all.stream().map(relay -> scheme + HERE + ":" + relay.port()).toList();
+        return all.stream().map(relay -> scheme + LOOPBACK + ":" + relay.port()).toList();
     }
 
-    /** The same for Redis, with all that the addresses say besides. */
+    /** Returns the Redis URIs that the client connects to, with all other settings of the original URIs. */
     List<RedisURI> redis(List<String> servers) {
         return IntStream.range(0, all.size())
                 .mapToObj(i -> {
                     RedisURI uri = RedisURI.create(servers.get(i));
-                    uri.setHost(HERE);
+                    uri.setHost(LOOPBACK);
                     uri.setPort(all.get(i).port());
                     return uri;
                 })

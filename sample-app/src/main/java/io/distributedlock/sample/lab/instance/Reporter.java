@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Tells the laboratory what happens in this instance, one line for each event. */
+/** Reports this instance's events to the laboratory, one per line. */
 final class Reporter implements LockListener {
 
     private final PrintStream out;
@@ -17,7 +17,7 @@ final class Reporter implements LockListener {
         this.out = out;
     }
 
-    /** Sends a type and its values, with tabs between them. */
+    /** Sends an event type and its values, separated by tabs. */
     void report(Object... fields) {
         out.println(Stream.of(fields).map(String::valueOf).collect(Collectors.joining("\t")));
         out.flush();

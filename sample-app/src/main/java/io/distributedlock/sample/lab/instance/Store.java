@@ -18,7 +18,7 @@ import java.util.List;
 /**
  * A lock store, and the network between it and one instance.
  *
- * @param closeClient for a backend that leaves its client open
+ * @param closeClient closes the client, if the backend does not
  */
 record Store(LockBackend backend, Network network, Runnable closeClient) implements AutoCloseable {
 

@@ -3,16 +3,16 @@ package io.distributedlock.sample.lab.instance;
 import java.util.List;
 
 /**
- * Where an instance finds its lock store.
+ * The address of an instance's lock store.
  *
- * @param backend as in {@code lock.backend}
- * @param address as in the property of that backend; of a database, its JDBC URL
- * @param user of the database; empty for none
- * @param password of the database; empty for none
+ * @param backend the value of {@code lock.backend}
+ * @param address the value of that backend's address property; for a database, the JDBC URL
+ * @param user the database user; empty for none
+ * @param password the database password; empty for none
  */
 public record StoreAddress(String backend, String address, String user, String password) {
 
-    /** Describes a server without a login of its own. */
+    /** Creates an address without separate credentials. */
     public StoreAddress(String backend, String address) {
         this(backend, address, "", "");
     }
@@ -21,12 +21,12 @@ public record StoreAddress(String backend, String address, String user, String p
         return new StoreAddress(fields.get(0), fields.get(1), fields.get(2), fields.get(3));
     }
 
-    /** {@return all values, as an instance is told them} */
+    /** {@return all values, in the order in which they are sent to an instance} */
     public List<String> fields() {
         return List.of(backend, address, user, password);
     }
 
-    /** Without addresses, which may have a password in them. */
+    /** Omits the address, which may contain a password. */
     @Override
     public String toString() {
         return backend;

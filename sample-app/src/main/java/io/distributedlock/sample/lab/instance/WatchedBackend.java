@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Tells after each request whether the store has replied. */
+/** Reports after each acquisition and renewal whether the store replied. */
 final class WatchedBackend extends ForwardingLockBackend {
 
     private final LockBackend backend;

@@ -12,34 +12,34 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
-/** Takes the lock, changes the resource twice, releases the lock; and again, until its thread is interrupted. */
+/** Acquires the lock, writes to the resource twice and releases the lock, in a loop until it is interrupted. */
 final class Worker implements Runnable {
 
     private static final String LOCK = "stock:42";
 
-    /** In a long queue, each instance gets its turn. */
+    /** Long enough for every instance in a long queue to get its turn. */
     private static final Duration WAIT_TIME = Duration.ofMinutes(5);
 
-    /** Beyond what a busy machine delays a thread. */
+    /** A delay above this counts as a pause. Longer than the scheduling delays of a busy machine. */
     private static final long PAUSE_MILLIS = 1000;
 
     private final LockManager locks;
     private final LockKind kind;
     private final long workMillis;
-    private final BooleanSupplier isCutOff;
+    private final BooleanSupplier isPartitioned;
     private final Reporter reporter;
 
     /**
-     * Takes no lock yet.
+     * Creates a worker, without acquiring a lock.
      *
      * @param workMillis how long an instance works under one lock, on average
-     * @param isCutOff whether the store is out of reach
+     * @param isPartitioned whether the store is unreachable
      */
-    Worker(LockManager locks, LockKind kind, long workMillis, BooleanSupplier isCutOff, Reporter reporter) {
+    Worker(LockManager locks, LockKind kind, long workMillis, BooleanSupplier isPartitioned, Reporter reporter) {
         this.locks = locks;
         this.kind = kind;
         this.workMillis = workMillis;
-        this.isCutOff = isCutOff;
+        this.isPartitioned = isPartitioned;
         this.reporter = reporter;
     }
 
@@ -47,7 +47,7 @@ final class Worker implements Runnable {
     public void run() {
         try {
             while (true) {
-                Thread.sleep(someOf(workMillis / 2));
+                Thread.sleep(withJitter(workMillis / 2));
                 if (kind == LockKind.NONE) {
                     workWithoutLock();
                 } else {
@@ -55,7 +55,7 @@ final class Worker implements Runnable {
                 }
             }
         } catch (InterruptedException | LockInterruptedException e) {
-            // It has something else to do.
+            // The worker was told to stop.
         }
     }
 
@@ -63,7 +63,7 @@ final class Worker implements Runnable {
         reporter.report("claim", "EXCLUSIVE");
         reporter.report("grant", 0);
         try {
-            Thread.sleep(someOf(workMillis));
+            Thread.sleep(withJitter(workMillis));
             reporter.report("write", 0, "");
         } finally {
             reporter.report("release");
@@ -85,17 +85,17 @@ final class Worker implements Runnable {
     }
 
     private void work(Lease lease) throws InterruptedException {
-        long millis = someOf(workMillis);
+        long millis = withJitter(workMillis);
         try {
             boolean isHeld = changeAfter(millis / 7, lease) && changeAfter(millis - millis / 7, lease);
-            // Without the store, there is no way to release the lock: so it is of use until its lease is over.
-            while (isHeld && isCutOff.getAsBoolean()) {
+            // The lock cannot be released while the store is unreachable, so work continues until the lease expires.
+            while (isHeld && isPartitioned.getAsBoolean()) {
                 isHeld = changeAfter(millis / 2, lease);
             }
         } finally {
-            // Before the release, so that the laboratory hears of it before the next grant.
+            // Reported before the release, so that the laboratory sees it before the next grant.
             if (lease.isHeld()) {
-                reporter.report(isCutOff.getAsBoolean() ? "withdrawn" : "release");
+                reporter.report(isPartitioned.getAsBoolean() ? "withdrawn" : "release");
             } else {
                 reporter.report("lost", lease.lost().toCompletableFuture().join());
             }
@@ -112,7 +112,7 @@ final class Worker implements Runnable {
         } catch (ExecutionException e) {
             throw new IllegalStateException("A lost lease has a reason", e);
         }
-        // A paused program goes on where it was: its change is on the way before it can notice that the lease is over.
+        // A paused process resumes where it stopped: it sends its write before it can notice that the lease expired.
         boolean wasPaused = System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(millis + PAUSE_MILLIS);
         if (lease.isHeld() || wasPaused) {
             reporter.report("write", lease.fencingToken(), lease.holder());
@@ -120,7 +120,7 @@ final class Worker implements Runnable {
         return lease.isHeld();
     }
 
-    private static long someOf(long millis) {
+    private static long withJitter(long millis) {
         return ThreadLocalRandom.current().nextLong(millis * 7 / 10, millis * 13 / 10 + 1);
     }
 }

@@ -1,4 +1,4 @@
-/** One instance of an application, in a JVM of its own without Spring: the laboratory pauses it, kills it and cuts it off. */
+/** One application instance, in a separate JVM without Spring. The laboratory pauses, kills and partitions it. */
 @NullMarked
 package io.distributedlock.sample.lab.instance;
 
