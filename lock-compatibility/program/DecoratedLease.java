@@ -7,7 +7,7 @@ import io.distributedlock.ReleaseOutcome;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
-/** Implements what the released version asks for. */
+/** A decorator that implements the methods that the released version requires. */
 record DecoratedLease(Lease lease) implements Lease {
 
     @Override

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 
-/** Implements what the released version asks for. */
+/** A decorator that implements the methods that the released version requires. */
 record DecoratedLockManager(LockManager locks) implements LockManager {
 
     @Override

@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
-/** A store of one's own. */
+/** A custom backend that keeps its locks in a map. */
 class MapLockBackend extends QueueBackend {
 
     private static final Stored NOTHING = new Stored(0, "", 0, 0);

@@ -26,7 +26,7 @@ import org.springframework.context.annotation.Configuration;
 @EnableAutoConfiguration
 public class Program {
 
-    /** Fails by an exception. */
+    /** Throws an exception if a check fails. */
     public static void main(String[] arguments) throws Exception {
         try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Program.class)
                 .web(WebApplicationType.NONE)

@@ -4,7 +4,7 @@
             <pattern>%d{HH:mm:ss.SSS} %-5level [%thread] %logger{24} - %msg%n</pattern>
         </encoder>
     </appender>
-    <!-- Members of an ensemble complain a lot when one of them is ended on purpose. -->
+    <!-- Ensemble members log many errors when a test kills one of them. -->
     <logger name="org.apache.zookeeper" level="OFF"/>
     <logger name="org.apache.curator" level="OFF"/>
     <root level="WARN">

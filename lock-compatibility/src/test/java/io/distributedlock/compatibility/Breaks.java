@@ -26,10 +26,10 @@ import javassist.Modifier;
 import javassist.NotFoundException;
 import org.springframework.boot.json.JsonParserFactory;
 
-/** What programs and settings can lose between two versions, each as one line. */
+/** Finds breaking changes to the API and the properties between two versions, one line per change. */
 final class Breaks {
 
-    /** The last two are what internal packages were called in the released version. */
+    /** The last two alternatives are the names of internal packages in the released version. */
     private static final String INTERNAL =
             "io\\.distributedlock\\.(.*\\.)?(internal|redis\\.connection|redis\\.server)\\..*";
 
@@ -37,7 +37,7 @@ final class Breaks {
 
     private Breaks() {}
 
-    /** Returns which classes and members are gone, or changed so that a program does not link or compile. */
+    /** Returns the classes and members that were removed, or changed so that a program no longer links or compiles. */
     static Stream<String> ofTheApi(List<Path> before, List<Path> after) {
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
@@ -49,7 +49,7 @@ final class Breaks {
                         .flatMap(type -> elements(type).flatMap(element -> breaks(type, element)));
     }
 
-    /** What an interface declares is public, also inside of a class that is not. */
+    /** Checks the enclosing types too: an interface's nested types are public even inside a package-private class. */
     private static boolean isReachable(CtClass type) {
         try {
             CtClass outer = type.getDeclaringClass();
@@ -97,7 +97,7 @@ final class Breaks {
         return element instanceof JApiField field ? "." + field.getName() : "";
     }
 
-    /** Returns which configuration properties are gone or have another default. */
+    /** Returns the configuration properties that were removed or have a different default. */
     static Stream<String> ofTheProperties(List<Path> before, List<Path> after) throws IOException {
         Map<String, String> now = properties(after);
         return properties(before).entrySet().stream()
@@ -124,7 +124,7 @@ final class Breaks {
         return defaults;
     }
 
-    @SuppressWarnings("unchecked") // as the file is
+    @SuppressWarnings("unchecked") // the metadata file has this structure
     private static List<Map<String, Object>> read(JarFile jar) throws IOException {
         try (InputStream file = jar.getInputStream(jar.getEntry(METADATA))) {
             String text = new String(file.readAllBytes(), StandardCharsets.UTF_8);

@@ -16,7 +16,7 @@ final class Jars {
 
     private Jars() {}
 
-    /** Returns what the released version published. */
+    /** Returns the published jars of the released version. */
     static List<Path> released() throws IOException {
         String folder = System.getProperty("lock.released");
         if (folder == null) {
@@ -29,12 +29,12 @@ final class Jars {
         }
     }
 
-    /** Returns what this build is going to publish. */
+    /** Returns the jars that this build will publish. */
     static List<Path> built() {
         return classPath(Jars::isOurs);
     }
 
-    /** Returns what either version runs with. */
+    /** Returns the rest of the class path, which both versions run with. */
     static List<Path> others() {
         return classPath(jar -> !isOurs(jar));
     }

@@ -15,12 +15,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A rollout does not change the programs that use the library, their settings and their own implementations of its types. */
+/** An upgrade requires no change to applications, their settings, or their implementations of the library's types. */
 @Tag("released")
 class ReleasedProgramTests {
 
     @Test
-    void nothingIsTakenAwayButWhatIsAllowed() throws IOException {
+    void onlyAllowedBreakingChangesExist() throws IOException {
         List<Path> released = Jars.released();
         List<Path> built = Jars.built();
         List<String> allowed = Files.readAllLines(Path.of("allowed-breaks.txt")).stream()
@@ -29,7 +29,7 @@ class ReleasedProgramTests {
         assertThat(allowed).allSatisfy(line -> assertThat(line).contains(" because "));
 
         assertThat(Stream.concat(Breaks.ofTheApi(released, built), Breaks.ofTheProperties(released, built)))
-                .as("What the released version has and this one lacks. Keep it and deprecate it; or write the line into"
+                .as("Breaking changes since the released version. Deprecate instead of removing, or add the line to"
                         + " lock-compatibility/allowed-breaks.txt, with the reason")
                 .containsExactlyInAnyOrderElementsOf(allowed.stream()
                         .map(line -> line.substring(0, line.indexOf(" because ")))

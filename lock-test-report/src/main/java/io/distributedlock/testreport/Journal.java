@@ -16,7 +16,7 @@ public final class Journal {
     /** Relative to the root of the project. */
     static final String FILE = "target/test-journal.tsv";
 
-    /** What a line reports. */
+    /** The type of a journal line. */
     public enum Event {
         /** The subject is a test. */
         PASSED,
@@ -26,7 +26,7 @@ public final class Journal {
         RETRIED,
         /** The subject describes a server that tests used. */
         SERVER,
-        /** The subject names a server that could not be found, the detail says where it was searched. */
+        /** The subject names a server that could not be found, the detail lists the sources that were tried. */
         MISSING
     }
 

@@ -20,7 +20,7 @@ final class Summary {
     private Summary() {}
 
     /** @param arguments the root of the project, when the build started (epoch ms), and whether it ran all fast tests */
-    @SuppressWarnings("SystemOut") // its purpose
+    @SuppressWarnings("SystemOut") // the summary is console output
     public static void main(String[] arguments) throws IOException {
         lines(Path.of(arguments[0]), Long.parseLong(arguments[1]), Boolean.parseBoolean(arguments[2]))
                 .forEach(System.out::println);

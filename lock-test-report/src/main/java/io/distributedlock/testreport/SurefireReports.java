@@ -18,7 +18,7 @@ import org.xml.sax.SAXException;
 /** Reads the results of a build from Surefire's reports, which exist even for modules that write no journal. */
 final class SurefireReports {
 
-    /** A cause up to its first frame. Those of suppressed exceptions are indented with tabs, and do not match. */
+    /** Matches a cause up to its first frame. Causes of suppressed exceptions are tab-indented and do not match. */
     private static final Pattern CAUSE = Pattern.compile("(?ms)^ *Caused by: (.*?)(?=^ *\\t|^ *Caused by: |\\z)");
 
     private final List<Failure> failures = new ArrayList<>();

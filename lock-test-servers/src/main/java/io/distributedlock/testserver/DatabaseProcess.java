@@ -17,18 +17,18 @@ final class DatabaseProcess extends ServerProcess {
 
     private final List<String> asUser;
     private final int port;
-    private final Consumer<Process> howToEnd;
-    private String whenReady = "";
+    private final Consumer<Process> shutdown;
+    private String readyMessage = "";
     private List<String> command = List.of();
 
-    /** How long the log was before the last start. */
+    /** The length of the log before the last start. */
     private volatile int logged;
 
-    DatabaseProcess(String name, Consumer<Process> howToEnd) throws IOException {
+    DatabaseProcess(String name, Consumer<Process> shutdown) throws IOException {
         super(name);
         this.asUser = directory.giveToOrdinaryUser();
         this.port = ServerDirectory.freePort();
-        this.howToEnd = howToEnd;
+        this.shutdown = shutdown;
     }
 
     String port() {
@@ -58,8 +58,8 @@ final class DatabaseProcess extends ServerProcess {
     }
 
     /** Returns when the server has logged that it is ready. */
-    void start(String whenReady, String... command) {
-        this.whenReady = whenReady;
+    void start(String readyMessage, String... command) {
+        this.readyMessage = readyMessage;
         this.command = List.of(command);
         start();
     }
@@ -72,7 +72,7 @@ final class DatabaseProcess extends ServerProcess {
 
     @Override
     boolean isReady() throws IOException {
-        return Files.readString(log()).substring(logged).contains(whenReady);
+        return Files.readString(log()).substring(logged).contains(readyMessage);
     }
 
     /** Kills the server with all its processes. */
@@ -86,7 +86,7 @@ final class DatabaseProcess extends ServerProcess {
 
     @Override
     void end(Process running) {
-        howToEnd.accept(running);
+        shutdown.accept(running);
     }
 
     private ProcessBuilder program(List<String> words) {

@@ -117,7 +117,7 @@ public final class EtcdServerExtension extends ServerExtension {
 
     private EtcdProcess own(int member) {
         if (members.isEmpty()) {
-            throw new IllegalStateException("This etcd is not ours: register EtcdServerExtension.cluster(1)");
+            throw new IllegalStateException("This etcd is not dedicated: register EtcdServerExtension.cluster(1)");
         }
         return members.get(member);
     }

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("released")
 public interface MixedLoadTests {
 
-    /** Longer than the test's timeout. */
-    Duration PATIENCE = Duration.ofMinutes(10);
+    /** Longer than the test's own timeout, which expires first. */
+    Duration TIMEOUT = Duration.ofMinutes(10);
 
     /** Returns the class whose {@code main} opens the store and calls {@link SharingProcess#run}. */
     Class<?> process();
@@ -39,7 +39,7 @@ public interface MixedLoadTests {
     /** Four processes contend for one lock: exclusively, shared, and with three permits. */
     @Test
     @Timeout(value = 5, unit = TimeUnit.MINUTES) // five busy JVMs, on a machine that runs other tests too
-    @SuppressWarnings("SystemOut") // what a build server keeps of a rollout
+    @SuppressWarnings("SystemOut") // the CI log records the result of the rolling deployment
     default void everyCallerIsServedAndMeetsOnlyThoseItMay(@TempDir Path directory) throws IOException {
         try (ChildJvm one = ChildJvm.start(process(), store());
                 ChildJvm two = ChildJvm.start(process(), store());
@@ -52,7 +52,7 @@ public interface MixedLoadTests {
                 child.say("" + turns());
             });
             List<String> results = all.stream()
-                    .map(child -> child.awaitLine(MixedLoad::isResult, PATIENCE))
+                    .map(child -> child.awaitLine(MixedLoad::isResult, TIMEOUT))
                     .toList();
             assertThat(MixedLoad.served(results)).isEqualTo(turns());
             if (System.getProperty("lock.released") != null) {
@@ -68,7 +68,7 @@ public interface MixedLoadTests {
         }
     }
 
-    /** In a FIFO queue, one process may always follow the other process of its own version. */
+    /** Sums over a version's processes: in a FIFO queue, one of them may always follow the other. */
     private static int handOvers(List<String> results) {
         return results.stream().mapToInt(MixedLoad::handOvers).sum();
     }
@@ -125,7 +125,7 @@ public interface MixedLoadTests {
     /** Asserts on the process's next line of output, which may instead show why it exited. */
     private static void assertNext(ChildJvm process, String... beginnings) {
         for (String beginning : beginnings) {
-            assertThat(process.awaitLine(line -> line.matches("(JOINED|HOLDS|RELEASED|NOTE|Exception ).*"), PATIENCE))
+            assertThat(process.awaitLine(line -> line.matches("(JOINED|HOLDS|RELEASED|NOTE|Exception ).*"), TIMEOUT))
                     .startsWith(beginning);
         }
     }

@@ -14,7 +14,10 @@ final class Programs {
 
     private Programs() {}
 
-    /** Whether {@code LOCK_TEST_HIDE_SERVERS=true} asks for a machine with nothing but a JDK: no programs, containers or named servers. */
+    /**
+     * Whether {@code LOCK_TEST_HIDE_SERVERS=true} simulates a machine with only a JDK: no installed programs,
+     * containers or named servers.
+     */
     static boolean areHidden() {
         return Boolean.parseBoolean(System.getenv("LOCK_TEST_HIDE_SERVERS"));
     }

@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
 public final class RedisClusterExtension extends RedisGroup {
 
     private static final int SLOTS = 16_384;
-    private static final int SLOTS_IN_A_LINE = 4_096; // a server takes lines of up to 64 KiB
-    private static final int TO_BUS = 10_000;
+    private static final int SLOTS_IN_A_LINE = 4_096; // Redis accepts inline commands of up to 64 KiB
+    private static final int BUS_PORT_OFFSET = 10_000;
     private static final int HIGHEST_PORT = 65_535;
     private static final Duration FORM_TIMEOUT = Duration.ofSeconds(60);
 
@@ -94,8 +94,8 @@ public final class RedisClusterExtension extends RedisGroup {
     private static int freePort() throws IOException {
         while (true) {
             int port = ServerDirectory.freePort();
-            if (port + TO_BUS <= HIGHEST_PORT) {
-                try (ServerSocket bus = new ServerSocket(port + TO_BUS, 1, InetAddress.getLoopbackAddress())) {
+            if (port + BUS_PORT_OFFSET <= HIGHEST_PORT) {
+                try (ServerSocket bus = new ServerSocket(port + BUS_PORT_OFFSET, 1, InetAddress.getLoopbackAddress())) {
                     return port;
                 } catch (IOException taken) {
                     // Try another pair.

@@ -214,6 +214,6 @@ public final class RedisServerExtension extends ServerExtension {
 
     private RedisServerProcess own(String done) {
         return Objects.requireNonNull(
-                process, "This Redis is not ours and cannot be " + done + ": register RedisServerExtension.own()");
+                process, "This Redis is shared and cannot be " + done + ": register RedisServerExtension.own()");
     }
 }

@@ -13,7 +13,7 @@ public abstract class ServerExtension implements BeforeAllCallback, AfterAllCall
 
     private int depth;
 
-    /** For the servers of this package. */
+    /** Only this package may define subclasses. */
     ServerExtension() {}
 
     /**
@@ -31,7 +31,7 @@ public abstract class ServerExtension implements BeforeAllCallback, AfterAllCall
     public abstract String flavour();
 
     @Override
-    @SuppressWarnings("SystemOut") // the result of a test includes its server
+    @SuppressWarnings("SystemOut") // the test output must name the server
     public final void beforeAll(ExtensionContext context) throws Exception {
         // Nested classes inherit the extension, and JUnit calls it for each of them.
         if (depth++ == 0) {

@@ -89,7 +89,7 @@ public final class SharingProcess {
     /** For each line with a token and a text: reads the note with that token, and tries to replace it. */
     private void exchangeNotes(BufferedReader test) throws Exception {
         String lock = test.readLine();
-        // The released version cannot leave a note in a ZooKeeper namespace that never had a lock.
+        // The released version cannot write a note in a ZooKeeper namespace that never had a lock.
         LockClaim first = Kind.EXCLUSIVE.claim(lock, LONG);
         isGranted(first);
         release(first);
@@ -131,7 +131,7 @@ public final class SharingProcess {
                 boolean mayJoin = kind == Kind.SHARED && holder != Kind.EXCLUSIVE;
                 LockClaim claim = kind.claim(holder, Duration.ZERO);
                 if (!mayJoin && isGranted(claim)) {
-                    joined.add(kind + " beside " + holder);
+                    joined.add(kind + " concurrently with " + holder);
                     release(claim);
                 }
             }

@@ -69,7 +69,7 @@ public enum Signal {
         }
     }
 
-    /** The state follows the name, which is in parentheses and may itself contain some. */
+    /** The state follows the thread's name, which is in parentheses and may itself contain parentheses. */
     private static boolean arePaused(Path threads) {
         try (Stream<Path> all = Files.list(threads)) {
             for (Path thread : all.toList()) {

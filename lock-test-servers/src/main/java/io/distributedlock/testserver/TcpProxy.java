@@ -20,22 +20,22 @@ public final class TcpProxy implements AutoCloseable {
 
     private record Chunk(ByteBuffer bytes, long dueNanos) {}
 
-    private final ServerSocket entrance;
+    private final ServerSocket listener;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private volatile int serverPort;
     private volatile long delayNanos;
-    private volatile long silentBefore = System.nanoTime();
+    private volatile long dropRepliesBefore = System.nanoTime();
     private volatile boolean broken;
-    private volatile boolean forsaken;
+    private volatile boolean halfOpen;
 
     public TcpProxy(int serverPort) throws IOException {
         this.serverPort = serverPort;
-        entrance = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         run(this::accept);
     }
 
     public int port() {
-        return entrance.getLocalPort();
+        return listener.getLocalPort();
     }
 
     public String address() {
@@ -53,7 +53,7 @@ public final class TcpProxy implements AutoCloseable {
 
     /** Open connections still deliver requests, but lose the replies. New connections work. */
     public void loseReplies() {
-        silentBefore = System.nanoTime();
+        dropRepliesBefore = System.nanoTime();
     }
 
     /** Breaks all connections; new ones work. */
@@ -71,7 +71,7 @@ public final class TcpProxy implements AutoCloseable {
     /** Breaks connections like {@link #breakDown}, but leaves them half-open on the server's side. */
     public void forsakeServer() {
         broken = true;
-        forsaken = true;
+        halfOpen = true;
         sockets.stream().filter(socket -> socket.getLocalPort() == port()).forEach(TcpProxy::closeQuietly);
     }
 
@@ -80,21 +80,21 @@ public final class TcpProxy implements AutoCloseable {
         return sockets.stream().anyMatch(socket -> !socket.isClosed());
     }
 
-    /** New connections work again. */
+    /** Accepts new connections again after {@link #breakDown} or {@link #forsakeServer}. */
     public void restore() {
         broken = false;
-        forsaken = false;
+        halfOpen = false;
     }
 
     @Override
     public void close() throws IOException {
-        entrance.close();
+        listener.close();
         cut();
     }
 
     private void accept() throws IOException {
         while (true) {
-            Socket client = entrance.accept();
+            Socket client = listener.accept();
             if (broken) {
                 client.close();
                 continue;
@@ -120,7 +120,7 @@ public final class TcpProxy implements AutoCloseable {
         try (client) {
             client.getInputStream().transferTo(server.getOutputStream());
         } finally {
-            if (!forsaken) {
+            if (!halfOpen) {
                 server.close();
             }
         }
@@ -150,7 +150,7 @@ public final class TcpProxy implements AutoCloseable {
                 for (long left = left(chunk); left > 0; left = left(chunk)) {
                     LockSupport.parkNanos(left);
                 }
-                if (opened - silentBefore > 0) {
+                if (opened - dropRepliesBefore > 0) {
                     out.write(chunk.bytes().array());
                     out.flush();
                 }
@@ -166,7 +166,7 @@ public final class TcpProxy implements AutoCloseable {
         try {
             socket.close();
         } catch (IOException e) {
-            // It is closed either way.
+            // The socket is closed either way.
         }
     }
 
@@ -176,7 +176,7 @@ public final class TcpProxy implements AutoCloseable {
                     try {
                         work.run();
                     } catch (IOException e) {
-                        // Broken connections are what this class is for.
+                        // Broken connections are expected here.
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
                     }

@@ -20,7 +20,7 @@ final class Unavailable {
         return because(server, reasons, Boolean.parseBoolean(System.getenv("CI")) && !named);
     }
 
-    @SuppressWarnings("SystemOut") // the reason has to be seen with any logging
+    @SuppressWarnings("SystemOut") // the reason must be visible with any logging configuration
     static RuntimeException because(String server, List<String> reasons, boolean ci) {
         String message = "No " + server + " to test with: " + String.join("; ", reasons);
         System.out.println(message);

@@ -27,7 +27,7 @@ public final class ZooKeeperServerExtension extends ServerExtension {
     /** Names servers that are already running, for example {@code 127.0.0.1:2181}. */
     public static final String CONNECT_VARIABLE = "LOCK_TEST_ZOOKEEPER_CONNECT";
 
-    /** Allows sessions of a second. */
+    /** Allows session timeouts as short as a second. */
     static final Map<String, Object> CONFIGURATION =
             Map.of("tickTime", "200", "minSessionTimeout", "400", "maxSessionTimeout", "60000");
 
@@ -172,6 +172,6 @@ public final class ZooKeeperServerExtension extends ServerExtension {
     private TestingServer own(String done) {
         return Objects.requireNonNull(
                 server,
-                "This ZooKeeper is not ours and cannot be " + done + ": register ZooKeeperServerExtension.own()");
+                "This ZooKeeper is shared and cannot be " + done + ": register ZooKeeperServerExtension.own()");
     }
 }

@@ -12,13 +12,13 @@ import org.junit.jupiter.api.Test;
 
 class ChildJvmTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** Says hello, then replies to every line. */
     static final class Echo {
         private Echo() {}
 
-        @SuppressWarnings("SystemOut") // how a child talks
+        @SuppressWarnings("SystemOut") // the parent reads the output
         public static void main(String[] arguments) throws IOException {
             System.out.println("hello " + arguments[0]);
             try (BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
@@ -30,11 +30,11 @@ class ChildJvmTests {
     @Test
     void aChildTalksToItsParent() throws IOException {
         try (ChildJvm child = ChildJvm.start(Echo.class, "wörld")) {
-            assertThat(child.awaitLine(line -> line.startsWith("hello"), PATIENCE))
+            assertThat(child.awaitLine(line -> line.startsWith("hello"), TIMEOUT))
                     .startsWith("hello w");
             child.say("one");
             child.say("two");
-            child.awaitLine("heard two"::equals, PATIENCE);
+            child.awaitLine("heard two"::equals, TIMEOUT);
             assertThat(child.lines()).hasSize(3);
         }
     }
@@ -42,21 +42,21 @@ class ChildJvmTests {
     @Test
     void aPausedChildRepliesWhenItIsResumed() throws IOException {
         try (ChildJvm child = ChildJvm.start(Echo.class, "world")) {
-            child.awaitLine(line -> line.startsWith("hello"), PATIENCE);
+            child.awaitLine(line -> line.startsWith("hello"), TIMEOUT);
             child.send(Signal.STOP);
             child.say("one");
             assertThatThrownBy(() -> child.awaitLine(line -> true, Duration.ofMillis(500)))
                     .isInstanceOf(AssertionError.class)
                     .hasMessageContaining("hello world");
             child.send(Signal.CONT);
-            child.awaitLine("heard one"::equals, PATIENCE);
+            child.awaitLine("heard one"::equals, TIMEOUT);
         }
     }
 
     @Test
-    void nobodyWaitsForTheWordsOfADeadChild() throws IOException {
+    void awaitingALineOfADeadChildFailsImmediately() throws IOException {
         try (ChildJvm child = ChildJvm.start(Echo.class, "world")) {
-            child.awaitLine(line -> line.startsWith("hello"), PATIENCE);
+            child.awaitLine(line -> line.startsWith("hello"), TIMEOUT);
             child.send(Signal.KILL);
             for (int time = 0; time < 2; time++) {
                 assertThatThrownBy(() -> child.awaitLine("heard one"::equals, Duration.ofDays(1)))

@@ -37,10 +37,10 @@ class MySqlServerExtensionTests {
         assertThatThrownBy(MySqlServerExtension.any()::url).hasMessageContaining("The MySQL of a test exists");
     }
 
-    private static String ask(String question) throws SQLException {
+    private static String ask(String query) throws SQLException {
         try (Connection connection = DriverManager.getConnection(any.url());
                 Statement statement = connection.createStatement();
-                ResultSet result = statement.executeQuery(question)) {
+                ResultSet result = statement.executeQuery(query)) {
             result.next();
             return result.getString(1);
         }

@@ -46,10 +46,10 @@ class PostgresServerExtensionTests {
         assertThatThrownBy(PostgresServerExtension.any()::url).hasMessageContaining("beforeAll");
     }
 
-    private static String ask(PostgresServerExtension postgres, String question) throws SQLException {
+    private static String ask(PostgresServerExtension postgres, String query) throws SQLException {
         try (Connection connection = DriverManager.getConnection(postgres.url());
                 Statement statement = connection.createStatement();
-                ResultSet result = statement.executeQuery(question)) {
+                ResultSet result = statement.executeQuery(query)) {
             result.next();
             return result.getString(1);
         }

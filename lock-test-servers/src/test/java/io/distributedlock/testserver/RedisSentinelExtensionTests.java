@@ -25,7 +25,7 @@ class RedisSentinelExtensionTests {
     }
 
     @Test
-    void aPrimaryThatIsCutOffIsReplacedWhileClientsStillReachIt() throws IOException {
+    void anIsolatedPrimaryIsReplacedWhileClientsStillReachIt() throws IOException {
         int isolated = redis.awaitPrimary(2);
 
         redis.isolate(isolated);

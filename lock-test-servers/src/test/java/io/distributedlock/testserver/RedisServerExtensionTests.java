@@ -10,17 +10,17 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class RedisServerExtensionTests {
 
     @RegisterExtension
-    static final RedisServerExtension forgetful = RedisServerExtension.own();
+    static final RedisServerExtension ephemeral = RedisServerExtension.own();
 
     @RegisterExtension
     static final RedisServerExtension durable = RedisServerExtension.embedded().durable();
 
     @Test
-    void aRedisOfItsOwnRuns() {
-        assertThat(Wire.ask(forgetful.uri(), "PING\r\n")).isEqualTo("+PONG\r\n");
-        assertThat(forgetful.flavour())
+    void aDedicatedRedisRuns() {
+        assertThat(Wire.ask(ephemeral.uri(), "PING\r\n")).isEqualTo("+PONG\r\n");
+        assertThat(ephemeral.flavour())
                 .contains(" server v=")
-                .endsWith(forgetful.uri().substring(8));
+                .endsWith(ephemeral.uri().substring(8));
     }
 
     @Test
@@ -42,23 +42,23 @@ class RedisServerExtensionTests {
 
     @Test
     void anyOtherRedisLosesItsDataInARestart() {
-        Wire.ask(forgetful.uri(), "SET a gone\r\n");
+        Wire.ask(ephemeral.uri(), "SET a gone\r\n");
 
-        forgetful.restart();
+        ephemeral.restart();
 
-        assertThat(Wire.ask(forgetful.uri(), "GET a\r\n")).isEqualTo("$-1\r\n");
+        assertThat(Wire.ask(ephemeral.uri(), "GET a\r\n")).isEqualTo("$-1\r\n");
     }
 
     @Test
     void aPausedRedisDoesNotReply() {
-        forgetful.pause();
+        ephemeral.pause();
         try {
-            assertThat(Wire.ask(forgetful.uri(), "PING\r\n", Duration.ofMillis(500)))
+            assertThat(Wire.ask(ephemeral.uri(), "PING\r\n", Duration.ofMillis(500)))
                     .contains("SocketTimeoutException");
         } finally {
-            forgetful.resume();
+            ephemeral.resume();
         }
-        assertThat(Wire.ask(forgetful.uri(), "PING\r\n")).isEqualTo("+PONG\r\n");
+        assertThat(Wire.ask(ephemeral.uri(), "PING\r\n")).isEqualTo("+PONG\r\n");
     }
 
     @Test

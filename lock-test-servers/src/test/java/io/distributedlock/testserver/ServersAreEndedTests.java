@@ -13,7 +13,7 @@ class ServersAreEndedTests {
     static String zooKeeperWasAt = "";
 
     /** Run by the test below only. */
-    static class Guests {
+    static class DedicatedServers {
 
         @RegisterExtension
         static final RedisServerExtension redis = RedisServerExtension.own();
@@ -34,7 +34,7 @@ class ServersAreEndedTests {
     @Test
     void serversAreEndedAfterTheTestsOfTheirClass() {
         EngineTestKit.engine("junit-jupiter")
-                .selectors(selectClass(Guests.class))
+                .selectors(selectClass(DedicatedServers.class))
                 .execute()
                 .testEvents()
                 .assertStatistics(tests -> tests.started(1).succeeded(1));
@@ -44,7 +44,7 @@ class ServersAreEndedTests {
     }
 
     /** Run by the test below only. */
-    static class SharingGuests {
+    static class SharedServers {
 
         @RegisterExtension
         static final RedisServerExtension redis = RedisServerExtension.any();
@@ -63,7 +63,7 @@ class ServersAreEndedTests {
     void serversStartAgainWhenTestsAreRepeated() {
         for (int run = 0; run < 2; run++) {
             EngineTestKit.engine("junit-jupiter")
-                    .selectors(selectClass(SharingGuests.class))
+                    .selectors(selectClass(SharedServers.class))
                     .execute()
                     .testEvents()
                     .assertStatistics(tests -> tests.started(1).succeeded(1));

@@ -11,7 +11,7 @@ class ZooKeeperServerExtensionTests {
     static final ZooKeeperServerExtension zooKeeper = ZooKeeperServerExtension.own();
 
     @Test
-    void aZooKeeperOfItsOwnCanBeStoppedAndStarted() throws Exception {
+    void aDedicatedZooKeeperCanBeStoppedAndStarted() throws Exception {
         assertThat(Wire.ask(zooKeeper.connectString(), "srvr")).contains("Mode: standalone");
 
         zooKeeper.stop();
