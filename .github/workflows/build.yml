@@ -8,7 +8,7 @@ permissions:
 jobs:
   everything:
     runs-on: ubuntu-latest
-    # Its packages are the tested versions in docs/backends.md.
+    # Debian 12's packages are the tested versions in docs/backends.md.
     container:
       image: debian:12
       options: --init --shm-size=1g
@@ -17,7 +17,7 @@ jobs:
       - run: apt-get -q update && apt-get -q install -y --no-install-recommends bzip2 ca-certificates curl git procps unzip
       - uses: actions/checkout@v5
         with:
-          # With the commit of the released version.
+          # The full history, which includes the commit of the released version.
           fetch-depth: 0
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/setup-java@v5

@@ -1,4 +1,4 @@
-# `promtool test rules alerts-test.yml`: each alert fires for what it is about, and only then.
+# Run with `promtool test rules alerts-test.yml`. Checks that each alert fires on its condition, and only then.
 rule_files:
   - alerts.yml
 evaluation_interval: 15s
@@ -52,7 +52,7 @@ tests:
       - eval_time: 20m
         alertname: LockCallsFail
 
-  - name: the store is away
+  - name: the store is unavailable
     interval: 15s
     input_series:
       - series: lock_acquire_seconds_count{job="shop", lock_name="order:#{#id}", outcome="error"}

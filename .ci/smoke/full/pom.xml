@@ -11,10 +11,10 @@
     <artifactId>full</artifactId>
 
     <name>Application with every feature</name>
-    <description>Needs redis-server, etcd and mongod on the PATH.</description>
+    <description>Uses every feature. Needs redis-server, etcd and mongod on the PATH.</description>
 
     <properties>
-        <!-- Connections must pass through the JDK, where Connections sees them. -->
+        <!-- Clients must use the JDK's sockets, so that the Connections class can record them. -->
         <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.security.manager=allow --add-opens=java.base/java.lang=ALL-UNNAMED -Dio.netty.transport.noNative=true</argLine>
     </properties>
 
@@ -92,7 +92,7 @@
                 </property>
             </activation>
             <dependencies>
-                <!-- As docs/dependencies.md tells applications on this version. -->
+                <!-- The version that docs/dependencies.md recommends for this Spring Boot version. -->
                 <dependency>
                     <groupId>io.etcd</groupId>
                     <artifactId>jetcd-core</artifactId>

@@ -5,7 +5,7 @@
             <pattern>%-5level %logger{20} - %msg%n</pattern>
         </encoder>
     </appender>
-    <!-- Servers say at length that others have ended, which trials do on purpose. -->
+    <!-- Servers log at length when another server stops, which trials cause on purpose. -->
     <logger name="org.apache.zookeeper" level="OFF"/>
     <root level="ERROR">
         <appender-ref ref="console"/>

@@ -5,7 +5,7 @@ import org.springframework.boot.autoconfigure.data.redis.RedisConnectionDetails;
 import org.springframework.boot.autoconfigure.jdbc.JdbcConnectionDetails;
 import org.springframework.boot.autoconfigure.mongo.MongoConnectionDetails;
 
-/** What an application writes differently on Spring Boot 3. */
+/** The application code that is specific to Spring Boot 3. */
 final class Line {
 
     static final String MONGODB_PROPERTIES = "spring.data.mongodb";

@@ -5,7 +5,7 @@ import org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDeta
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.boot.mongodb.autoconfigure.MongoConnectionDetails;
 
-/** What an application writes differently on Spring Boot 4. */
+/** The application code that is specific to Spring Boot 4. */
 final class Line {
 
     static final String MONGODB_PROPERTIES = "spring.mongodb";

@@ -15,7 +15,7 @@ final class Applications implements BeforeAllCallback, AfterEachCallback {
 
     static final Path BUILD = Path.of("target", System.getProperty("smoke.boot"));
 
-    /** Spring Boot's client of MongoDB connects at startup, so only the tests of MongoDB have one. */
+    /** Spring Boot's MongoDB client connects at startup, so it is excluded except in the MongoDB tests. */
     static final String WITHOUT_MONGODB = "spring.autoconfigure.exclude=" + Line.MONGODB_AUTO_CONFIGURATIONS;
 
     static SpringApplicationBuilder shop(Class<?>... beans) {

@@ -132,7 +132,7 @@ class FeatureTests {
     void fenceRejectsAnOlderToken() {
         Work work = shop.getBean(Work.class);
         work.reserve(() -> {});
-        // What a later holder leaves behind.
+        // Simulates a write by a later holder.
         int marks = shop.getBean(JdbcTemplate.class)
                 .update("update lock_fence set token = ? where resource like '%stock'", Long.MAX_VALUE);
         assertThat(marks).isOne();

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** What holds in every test slice. */
+/** The test that must pass in every test slice. */
 @ExtendWith(Applications.class)
 abstract class LocksInMemory {
 

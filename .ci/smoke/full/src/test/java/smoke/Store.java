@@ -28,7 +28,7 @@ import org.h2.tools.Server;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** A server on a free port, from its first use until the JVM exits, and what a separate client finds in it. */
+/** A server on a free port that runs from its first use until the JVM exits. A separate client reads its contents. */
 enum Store {
     REDIS("redis://127.0.0.1:%d/3") {
         @Override

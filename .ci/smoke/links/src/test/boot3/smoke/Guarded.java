@@ -2,7 +2,7 @@ package smoke;
 
 import java.util.Set;
 
-/** Classes that do not link against Spring Boot 3, and that a condition keeps from being used there. */
+/** Classes that do not link against Spring Boot 3. A condition prevents their use on that version. */
 final class Guarded {
 
     static final Set<String> CLASSES = Set.of(

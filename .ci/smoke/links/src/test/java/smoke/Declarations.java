@@ -16,7 +16,7 @@ import org.springframework.asm.MethodVisitor;
 import org.springframework.asm.Opcodes;
 import org.springframework.asm.SpringAsmInfo;
 
-/** What one class on the classpath declares. Reads the class file, because loading it needs its optional libraries. */
+/** The members that a class declares, read from its class file because loading it needs its optional libraries. */
 final class Declarations extends ClassVisitor {
 
     record Member(String name, String descriptor, int access) {

@@ -18,10 +18,10 @@ import org.springframework.asm.ClassReader;
 import org.springframework.asm.Opcodes;
 import org.springframework.boot.SpringBootVersion;
 
-/** Finds what the JVM would report only when it gets there: missing classes and members, and unimplemented methods. */
+/** Finds linkage errors that the JVM reports only lazily: missing classes and members, and unimplemented methods. */
 class LinkTests {
 
-    /** For each class of the published jars, what does not resolve. */
+    /** The unresolved references of each class in the published jars. */
     private static final Map<String, Set<String>> UNRESOLVED = new TreeMap<>();
 
     @BeforeAll

@@ -11,7 +11,7 @@ import org.springframework.asm.MethodVisitor;
 import org.springframework.asm.SpringAsmInfo;
 import org.springframework.asm.Type;
 
-/** What one class file refers to: in its constant pool, in the types of its members, and in annotations. */
+/** The references of a class file: in its constant pool, in the types of its members, and in annotations. */
 final class References extends ClassVisitor {
 
     /** A field or a method. An attribute of an annotation has the descriptor "()", since its type is not recorded. */
@@ -124,7 +124,7 @@ final class References extends ClassVisitor {
             }
 
             private void addAttribute(String name) {
-                if (name != null) { // elements of an array have none
+                if (name != null) { // array elements have no name
                     members.add(new Member(Type.getType(descriptor).getInternalName(), name, "()"));
                 }
             }

@@ -5,7 +5,7 @@ create table baseline_lock (
     taken boolean not null
 ) with (fillfactor = 50);
 
--- As in the documentation of ShedLock.
+-- The table from ShedLock's documentation.
 create table shedlock (
     name varchar(64) primary key,
     lock_until timestamp not null,
