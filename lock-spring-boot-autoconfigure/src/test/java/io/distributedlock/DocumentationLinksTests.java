@@ -32,7 +32,7 @@ class DocumentationLinksTests {
                 .toList();
     }
 
-    /** As GitHub makes them from headings. */
+    /** Returns the anchors that GitHub generates from the page's headings. */
     private static List<String> anchors(Path page) throws IOException {
         String text = Files.readString(page).replaceAll("(?s)```.*?```", "");
         return HEADING.matcher(text)

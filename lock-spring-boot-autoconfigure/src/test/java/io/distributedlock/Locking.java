@@ -11,7 +11,7 @@ import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
-/** Applications with locks in memory. */
+/** Helpers for test applications with in-memory locks. */
 public final class Locking {
 
     private Locking() {}
@@ -41,12 +41,15 @@ public final class Locking {
         }
     }
 
-    /** Takes a lock for another holder, until the lease is closed. */
+    /** Acquires a lock as another holder, which keeps it until the lease is closed. */
     public static Lease anotherHolderOf(String name, LockManager locks) {
         return locks.acquireAsync(LockRequest.of(name)).join();
     }
 
-    /** Takes a lock away from its holder at once. Unlike a short maxHoldTime, this cannot happen too early on a slow machine. */
+    /**
+     * Makes the holder lose its lock immediately. Unlike a short maxHoldTime, this cannot happen too early on a slow
+     * machine.
+     */
     public static void lose(String name, LockManager locks) {
         ((LockEngine) locks).forceRelease(name);
     }

@@ -8,7 +8,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The guide names the versions of the stores that run inside the tests' JVM. {@code .ci/run} checks those of all other stores. */
+/**
+ * Checks that the guide lists the versions of the stores that run in the test JVM. {@code .ci/run} checks the other
+ * stores.
+ */
 class TestedVersionsTests {
 
     @ParameterizedTest

@@ -33,7 +33,7 @@ import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.json.JsonContent;
 import org.springframework.web.util.UriUtils;
 
-/** The endpoint shows and releases the lock that was named, and no other. Subclasses choose the web stack. */
+/** The endpoint shows and releases exactly the named lock. Subclasses choose the web stack. */
 @SpringBootTest(classes = ExactNameContract.Application.class, webEnvironment = WebEnvironment.RANDOM_PORT)
 @TestPropertySource(
         properties = {

@@ -2,7 +2,7 @@ package io.distributedlock.actuate;
 
 import org.springframework.test.context.TestPropertySource;
 
-/** With a management port, whose context inherits the application's web filters. */
+/** Uses a separate management port, whose context inherits the application's web filters. */
 @TestPropertySource(
         properties = {
             "spring.main.web-application-type=reactive",

@@ -18,7 +18,7 @@ import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** A bean can have a proxy before the library adds its own. */
+/** Locking of beans that are already proxied when the library adds its advice. */
 class AlreadyProxiedBeanTests {
 
     static class Orders extends Witness {

@@ -24,7 +24,7 @@ import reactor.core.publisher.BaseSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.SignalType;
 
-/** A thread that has worked for a call returns to the call that it worked for before, if any. */
+/** After a thread has worked for a call, its previous call, if any, becomes current again. */
 class AsyncCallTests {
 
     static class Orders {
@@ -61,7 +61,7 @@ class AsyncCallTests {
 
     private record Fixture(LockManager locks, LockedMethod method) {
 
-        /** A call that holds this lock. */
+        /** Starts a call that holds the named lock. */
         Held call(String name) {
             AsyncCall call = AsyncCall.start(locks, List.of(LockRequest.of(name)));
             Leases leases = new Leases(call.granted().join().leases());

@@ -28,7 +28,7 @@ import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 
-/** The thread of an {@code @Async} method takes the lock, and holds it until the work of the method is done. */
+/** The thread of an {@code @Async} method acquires the lock, and holds it until the method's work is done. */
 class AsyncMethodTests {
 
     @Configuration(proxyBeanMethods = false)

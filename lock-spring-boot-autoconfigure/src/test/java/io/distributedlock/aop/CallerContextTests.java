@@ -35,7 +35,7 @@ import org.springframework.web.context.request.RequestContextHolder;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Locked methods, and callbacks after them, see the same context of their caller as without a lock. */
+/** Locked methods and their callbacks see the same caller context as they would without a lock. */
 class CallerContextTests {
 
     private static final ThreadLocal<String> TENANT = new ThreadLocal<>();
@@ -123,7 +123,7 @@ class CallerContextTests {
         }
     }
 
-    /** Each returns the contexts of the method, of its work, and of a callback after it. */
+    /** Each call returns the contexts seen by the method, by its work, and by a subsequent callback. */
     static Stream<Function<Work, Mono<List<Context>>>> calls() {
         return Stream.of(
                 work -> Mono.just(List.of(work.value())),

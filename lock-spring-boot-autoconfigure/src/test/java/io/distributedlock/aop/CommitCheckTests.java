@@ -46,7 +46,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** A loss before the commit rolls the transaction back; a later one is reported. */
+/** A lock loss before the commit rolls the transaction back; a later loss is reported. */
 @ExtendWith(OutputCaptureExtension.class)
 @Isolated
 class CommitCheckTests {
@@ -179,7 +179,7 @@ class CommitCheckTests {
         }
     }
 
-    /** Not customized by Spring Boot. */
+    /** A transaction manager that Spring Boot does not customize. */
     @Configuration(proxyBeanMethods = false)
     static class OwnTransactionManager {
 

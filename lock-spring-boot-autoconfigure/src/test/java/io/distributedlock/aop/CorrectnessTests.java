@@ -48,7 +48,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** With {@code guarantee = CORRECTNESS}, the fence is entered first in the transaction, or the method does not run. */
+/** With {@code guarantee = CORRECTNESS}, the transaction enters the fence first, or the method does not run. */
 @Execution(ExecutionMode.CONCURRENT)
 class CorrectnessTests {
 
@@ -150,7 +150,10 @@ class CorrectnessTests {
         }
     }
 
-    /** Has the lowest precedence, like transactions, and is inside them if it was registered later. */
+    /**
+     * An aspect with the lowest precedence, like transaction advice. It runs inside the transaction if registered
+     * later.
+     */
     @Aspect
     static class Around_ {
 
@@ -174,7 +177,7 @@ class CorrectnessTests {
         }
     }
 
-    /** Depends on the bean before most others are created. */
+    /** Forces the bean to be created before most other beans. */
     @Configuration(proxyBeanMethods = false)
     static class Early {
 

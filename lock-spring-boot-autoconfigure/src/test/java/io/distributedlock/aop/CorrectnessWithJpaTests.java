@@ -182,7 +182,10 @@ class CorrectnessWithJpaTests {
         });
     }
 
-    /** A web request with {@code spring.jpa.open-in-view}: it reads, another call sells, then it sells, too. */
+    /**
+     * Simulates a web request with {@code spring.jpa.open-in-view}: the request reads, another call sells, and then the
+     * request sells too.
+     */
     private static int quantityAfter(
             EntityManagerFactory factory, AssertableApplicationContext context, Stock stock, Runnable sale) {
         try (EntityManager view = factory.createEntityManager()) {

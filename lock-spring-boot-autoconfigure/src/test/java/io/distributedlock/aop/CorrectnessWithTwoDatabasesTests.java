@@ -34,7 +34,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** With two databases, the fence is in the primary one, and protects only transactions of that. */
+/** With two databases, the fence is in the primary one and protects only that database's transactions. */
 class CorrectnessWithTwoDatabasesTests {
 
     static class Stock {

@@ -22,7 +22,7 @@ import org.springframework.resilience.annotation.EnableResilientMethods;
 import org.springframework.resilience.annotation.Retryable;
 import reactor.core.publisher.Mono;
 
-/** A job that has failed is not done: its lock is not kept for the minHoldTime, and no attempt to repeat it is skipped. */
+/** A failed job does not count as done: its lock is not kept for the minHoldTime, and no retry is skipped. */
 class FailedJobTests {
 
     @Configuration(proxyBeanMethods = false)

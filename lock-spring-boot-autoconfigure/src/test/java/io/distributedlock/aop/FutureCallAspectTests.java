@@ -18,7 +18,7 @@ import org.springframework.context.annotation.EnableAspectJAutoProxy;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Aspects of the application look for the current invocation on the thread that runs the method. */
+/** Application aspects look up the current invocation on the thread that runs the method. */
 class FutureCallAspectTests {
 
     static class Orders {

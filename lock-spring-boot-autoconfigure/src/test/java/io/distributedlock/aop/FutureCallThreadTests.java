@@ -71,7 +71,7 @@ class FutureCallThreadTests {
 
         @DistributedLock("order:#{#id}")
         public CompletableFuture<String> joining(int id) {
-            // Waits on a latch, as most blocking code does. Only a join() would tell a ForkJoinPool.
+            // Waits on a latch, as most blocking code does. A ForkJoinPool would only notice a join().
             return CompletableFuture.completedFuture(
                     Mono.fromFuture(stock.reserve(id)).block());
         }

@@ -23,7 +23,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.test.util.ReflectionTestUtils;
 import reactor.core.publisher.Mono;
 
-/** The state of locks and fences when a stream or future ends. */
+/** The state of locks and fences when a stream or future completes. */
 @Execution(ExecutionMode.CONCURRENT)
 class LockedStreamTests {
 

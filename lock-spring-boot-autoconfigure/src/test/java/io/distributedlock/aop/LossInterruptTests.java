@@ -24,7 +24,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 
-/** With {@code onLoss = INTERRUPT}, a loss interrupts the method, and never code that runs after it. */
+/** With {@code onLoss = INTERRUPT}, a lock loss interrupts the method, but never code that runs after it. */
 @Execution(ExecutionMode.CONCURRENT)
 class LossInterruptTests {
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class LossWatchTests {
 
-    /** A lease that the test can lose. */
+    /** A lease whose loss the test can trigger. */
     private static final class Losable implements Lease {
 
         final CompletableFuture<LossReason> lost = new CompletableFuture<>();
@@ -27,7 +27,7 @@ class LossWatchTests {
             lost.complete(LossReason.EXPIRED);
         }
 
-        /** The state before the callbacks of a loss run. */
+        /** Simulates the state after a loss, before its callbacks have run. */
         void loseWithoutCallback() {
             held = false;
         }

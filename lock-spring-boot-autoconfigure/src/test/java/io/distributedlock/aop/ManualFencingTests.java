@@ -25,7 +25,7 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** With {@code fencing = MANUAL}, nothing is committed that no fence protects. */
+/** With {@code fencing = MANUAL}, nothing is committed unless a fence protects it. */
 class ManualFencingTests {
 
     static class Stock {
@@ -107,7 +107,7 @@ class ManualFencingTests {
             inOneThatFails(TransactionDefinition.PROPAGATION_REQUIRED, this::enter);
         }
 
-        /** Not all transactions of a method need the fence, and the first may come before it. */
+        /** Not every transaction of a method needs the fence: the first may commit before the fence is entered. */
         @DistributedLock(name = "stock", guarantee = Guarantee.CORRECTNESS, fencing = Fencing.MANUAL)
         public void enterInTheSecondTransaction() {
             TransactionTemplate template = new TransactionTemplate(transactions);

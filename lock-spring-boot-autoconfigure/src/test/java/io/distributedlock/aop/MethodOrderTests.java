@@ -311,7 +311,7 @@ class MethodOrderTests {
             var other = locks.acquireAsync(LockRequest.of("a")).join();
             CompletableFuture<Void> first = CompletableFuture.runAsync(work::limited);
             CompletableFuture<Void> second = CompletableFuture.runAsync(work::limited);
-            // The second call waits for the limit, not for the lock.
+            // The second call waits for the concurrency limit, not for the lock.
             await().until(() -> locks.waiting().containsKey("a"));
             Throughout.check(
                     Duration.ofMillis(200), () -> assertThat(locks.waiting()).containsEntry("a", 1));

@@ -21,7 +21,7 @@ import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfigu
 import org.springframework.context.annotation.Configuration;
 import org.springframework.transaction.annotation.Transactional;
 
-/** A fence cannot protect entities that a web request has loaded before. */
+/** A fence cannot protect entities that the web request has already loaded. */
 @ExtendWith(OutputCaptureExtension.class)
 @Isolated
 class OpenInViewTests {

@@ -12,7 +12,7 @@ import org.springframework.transaction.support.TransactionSynchronizationUtils;
 
 class ReleaseAfterCompletionTests {
 
-    /** Spring's callbacks run so if an application server began the transaction. */
+    /** Spring invokes the callbacks this way if an application server began the transaction. */
     @Test
     void transactionMayEndWhereItTakesNoMoreCallbacks() {
         try (LockEngine locks = LockEngine.builder(new InMemoryLockBackend()).build()) {

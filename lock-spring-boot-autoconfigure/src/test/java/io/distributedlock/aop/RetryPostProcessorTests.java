@@ -51,7 +51,7 @@ import org.springframework.retry.annotation.Backoff;
 import org.springframework.retry.annotation.EnableRetry;
 import org.springframework.retry.annotation.Retryable;
 
-/** Spring Retry and Resilience4j give their advice places inside the lock, and it works outside nevertheless. */
+/** Spring Retry and Resilience4j order their advice inside the lock, but it must still run outside the lock. */
 class RetryPostProcessorTests {
 
     static class Mails {
@@ -106,7 +106,7 @@ class RetryPostProcessorTests {
         }
     }
 
-    /** Lets the lock go after the first call that did not get it. */
+    /** Releases the other holder's lock after the first failed acquisition. */
     static class Contention implements LockListener {
 
         private volatile @Nullable Lease other;
@@ -219,7 +219,7 @@ class RetryPostProcessorTests {
                 "lock.advisor-order=7");
     }
 
-    /** The work goes on when its caller has given up. */
+    /** The work continues after its caller has timed out. */
     @Test
     void timeLimitDoesNotEndTheLock() {
         run((unused, beans) -> {

@@ -10,7 +10,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 
-/** Records the SQL statements that an application sends, in their order. */
+/** Records the SQL statements that an application sends, in order. */
 final class Statements implements BeanPostProcessor {
 
     final List<String> sent = new CopyOnWriteArrayList<>();

@@ -158,7 +158,7 @@ class SurroundingTransactionTests {
         });
     }
 
-    /** Also those that listeners register when the transaction is already about to end. */
+    /** Includes callbacks that listeners register while the transaction is already completing. */
     @Test
     void callbacksThatAreRegisteredAfterTheCallRunUnderItsLock() {
         run((context, orders) -> {

@@ -47,7 +47,7 @@ class UnlockedMethodsWarningTests {
         assertThat(output).doesNotContain(WARNING);
     }
 
-    /** The advice of a context is only for its own beans. */
+    /** A context's advice applies only to its own beans. */
     @Test
     void childContextWithoutAutoConfigurationGetsAWarning(CapturedOutput output) {
         try (var parent = new SpringApplicationBuilder(LockSliceAutoConfiguration.class, LockAutoConfiguration.class)

@@ -28,7 +28,7 @@ class AnnotationDocumentationTests {
         return "| `%s` | %s |".formatted(attribute.getName(), defaultOf(attribute));
     }
 
-    /** An empty text stands for the property of the same name, if there is one. */
+    /** An empty string defaults to the property of the same name, if there is one. */
     private static String defaultOf(Method attribute) {
         Object value = attribute.getDefaultValue();
         if (!ObjectUtils.isEmpty(value)) {

@@ -15,7 +15,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.core.SpringProperties;
 
-/** Simulates a JVM with checkpoints, by a property of the whole JVM: no connection may be open at that moment. */
+/** Simulates a JVM checkpoint through a JVM-wide property. No connection may be open at the checkpoint. */
 @Tag("timing")
 @Isolated
 class CheckpointTests {

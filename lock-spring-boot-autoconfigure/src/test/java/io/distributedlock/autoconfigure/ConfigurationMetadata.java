@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.springframework.boot.json.JsonParserFactory;
 import org.springframework.util.StreamUtils;
 
-/** The properties of this library, as its metadata describes them to editors. */
+/** The properties of this library, as its configuration metadata describes them to IDEs. */
 final class ConfigurationMetadata {
 
     private static final String FILE = "META-INF/spring-configuration-metadata.json";
@@ -35,9 +35,9 @@ final class ConfigurationMetadata {
         }
     }
 
-    /** Returns them by name. Skips the test if this module was compiled without annotation processors. */
+    /** Returns the properties by name. Skips the test if this module was compiled without annotation processors. */
     static List<Property> properties() {
-        // Not by the class loader: other libraries have a file of this name, too.
+        // Bypasses the class loader, because other libraries have a file with the same name.
         URL classes = LockProperties.class.getProtectionDomain().getCodeSource().getLocation();
         try (InputStream file = URI.create(classes + FILE).toURL().openStream()) {
             Map<String, Object> metadata =

@@ -22,7 +22,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
-/** The exception of a call, the log and health name the setting that is wrong. */
+/** The call's exception, the log and the health details all name the wrong setting. */
 @ExtendWith(OutputCaptureExtension.class)
 @Isolated("Captures the output")
 @Tag("stores")
@@ -42,7 +42,9 @@ class ConnectionFailureTests {
                     LockAutoConfiguration.class,
                     LockHealthContributorAutoConfiguration.class));
 
-    /** On a busy machine, Lettuce may report a rejected login as a closed connection. So the application may start again. */
+    /**
+     * Retries with a new application: on a busy machine, Lettuce may report a rejected login as a closed connection.
+     */
     private void assertNamed(CapturedOutput output, String remedy, String... properties) {
         await().pollInSameThread()
                 .atMost(Duration.ofSeconds(90))
@@ -106,7 +108,7 @@ class ConnectionFailureTests {
                 "spring.datasource.url=" + postgres.url().replaceAll("/\\w+\\?", "/missing?"));
     }
 
-    /** It did not choose Redis, which is the default. */
+    /** The application did not choose Redis; it is only the default backend. */
     @Test
     void applicationWithADatabaseButNoRedisIsToldHowToUseIt(CapturedOutput output) {
         String another = "To keep locks in the application's database instead, set lock.backend=jdbc";

@@ -32,7 +32,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.datasource.AbstractDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
-/** What the driver receives when the locks connect: the same login and TLS settings as from the pool. */
+/** Lock connections pass the same credentials and TLS settings to the driver as the pool does. */
 @ExtendWith(OutputCaptureExtension.class)
 @Isolated("Captures the output, and sets a system property")
 class DatabaseLoginTests {
@@ -52,7 +52,7 @@ class DatabaseLoginTests {
                     "spring.datasource.url=" + url,
                     "spring.datasource.driver-class-name=" + RecordingDriver.class.getName());
 
-    /** H2, with any login and properties. */
+    /** An H2 driver that records and accepts any credentials and properties. */
     public static class RecordingDriver extends org.h2.Driver {
         @Override
         public Connection connect(String url, Properties properties) throws SQLException {
@@ -96,7 +96,7 @@ class DatabaseLoginTests {
         assertThat(output).doesNotContain(WARNING);
     }
 
-    /** Its URL lacks what was set by its setters. */
+    /** The data source's URL does not include settings made through its setters. */
     @Test
     void dataSourceOfMySqlKeepsItsTlsSettings(CapturedOutput output) throws SQLException {
         MysqlDataSource mysql = new MysqlDataSource() {
@@ -181,7 +181,7 @@ class DatabaseLoginTests {
         });
     }
 
-    /** As a secret store does. */
+    /** Issues new credentials on each call, as a secret store does. */
     private Credentials issue() {
         int number = issued.incrementAndGet();
         return Credentials.of("user" + number, "password" + number);
@@ -236,7 +236,7 @@ class DatabaseLoginTests {
         }
     }
 
-    /** The user may be in the URL. */
+    /** The user name may be in the URL. */
     @Test
     void passwordWithoutAUserIsSent() throws SQLException {
         HikariDataSource pool = new HikariDataSource();

@@ -19,7 +19,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** The library must not change an application without locks. */
+/** The library must not change an application that uses no locks. */
 @ExtendWith(OutputCaptureExtension.class)
 @Isolated
 class ForeignApplicationTests {

@@ -168,7 +168,7 @@ class JdbcLockAutoConfigurationTests {
                 .hasStackTraceContaining("@LockClient"));
     }
 
-    /** Spring Boot creates no {@code DataSource} then, even if it has an address. */
+    /** With R2DBC, Spring Boot creates no {@code DataSource}, even if a URL is configured. */
     @Test
     void applicationWithAReactiveDatabaseIsToldToDefineADataSource() {
         ApplicationContextRunner reactive = application.withBean(
@@ -183,7 +183,7 @@ class JdbcLockAutoConfigurationTests {
                 .run(context -> locks(context).acquire(ORDER).close());
     }
 
-    /** Does not expose the address of its database. */
+    /** A data source that does not expose the address of its database. */
     static class Opaque extends AbstractDataSource {
         private final DataSource database;
 
@@ -234,7 +234,7 @@ class JdbcLockAutoConfigurationTests {
         });
     }
 
-    /** As of two containers in a test. */
+    /** Two connection details beans, as in a test with two containers. */
     @Test
     void connectionDetailsAreNotNeededIfThePoolHasAnAddress() {
         application
@@ -244,7 +244,7 @@ class JdbcLockAutoConfigurationTests {
                 .run(context -> locks(context).acquire(ORDER).close());
     }
 
-    /** Secret stores replace passwords while the application runs. */
+    /** Secret stores rotate passwords while the application runs. */
     @Test
     void newConnectionsUseTheNewPasswordOfThePool() {
         application.run(context -> {
@@ -301,7 +301,7 @@ class JdbcLockAutoConfigurationTests {
         }
     }
 
-    /** The message about several clients says to mark one. */
+    /** The error for several clients tells users to mark one, which may be a pool that the application also uses. */
     @Test
     void markedPoolOfTheApplicationMayBeUsedUp() {
         withoutDatabase.withUserConfiguration(TwoPools.class).run(context -> {

@@ -17,7 +17,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
-/** The locks are in memory: the starter brings Lettuce whatever the backend is. Nothing connects to Redis. */
+/** Uses in-memory locks, since the starter includes Lettuce with any backend. Nothing connects to Redis. */
 @ExtendWith(OutputCaptureExtension.class)
 @Isolated("Captures the output")
 class JedisWarningTests {

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.AutoConfigurationImportFilter;
 import org.springframework.boot.autoconfigure.AutoConfigurationMetadata;
 
-/** The reactive driver is on the classpath for one test. Without this, every test application would get a client. */
+/** Keeps test applications from getting a reactive MongoDB client. The driver is on the classpath for only one test. */
 public final class NoReactiveMongoDbFilter implements AutoConfigurationImportFilter {
 
     @Override

@@ -28,7 +28,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Applications with some of the libraries that show locks, and without others. */
+/** Applications with only some of the optional observability libraries. */
 class OptionalLibrariesTests {
 
     private final ApplicationContextRunner withoutActuator = new ApplicationContextRunner()

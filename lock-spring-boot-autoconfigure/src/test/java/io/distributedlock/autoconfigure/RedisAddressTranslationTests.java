@@ -22,7 +22,10 @@ import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
-/** A client may translate addresses, for containers or tunnels. All requests have to use them, or there are two stores. */
+/**
+ * A client may translate addresses, for containers or tunnels. All requests must use the translated address, or locks
+ * end up in two stores.
+ */
 class RedisAddressTranslationTests {
 
     /** The store at the translated address. */

@@ -24,7 +24,7 @@ import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import redis.clients.jedis.UnifiedJedis;
 
-/** Which Redis the locks would use. No server runs. */
+/** Checks which Redis address the locks would use, without running a server. */
 class RedisClientKindsTests {
 
     private final ApplicationContextRunner application = new ApplicationContextRunner()
@@ -122,7 +122,7 @@ class RedisClientKindsTests {
                         "The beans [reactive, redisConnectionFactory] could each be the client for the locks"));
     }
 
-    /** As of two containers in a test: one for locks, one for other data. */
+    /** Two connection details beans, as in a test with one container for locks and one for other data. */
     @Test
     void addressesAreNotNeededWithAClient() {
         application

@@ -17,7 +17,7 @@ import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfigurat
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
-/** The ways to configure a Cluster. */
+/** The ways to configure Redis Cluster. */
 @Tag("topologies")
 class RedisClusterLockTests {
 

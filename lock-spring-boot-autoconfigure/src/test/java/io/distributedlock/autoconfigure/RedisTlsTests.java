@@ -20,7 +20,7 @@ import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
-/** An address that is copied from the application's connection factory is never less secure. Nothing connects. */
+/** Copying an address from the application's connection factory never weakens its TLS settings. Nothing connects. */
 class RedisTlsTests {
 
     private final RedisSentinelConfiguration sentinels =

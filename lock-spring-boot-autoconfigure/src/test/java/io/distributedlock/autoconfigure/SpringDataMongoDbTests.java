@@ -41,7 +41,9 @@ import org.springframework.data.mongodb.core.MongoTemplate;
 import org.springframework.data.mongodb.core.SimpleMongoClientDatabaseFactory;
 import org.springframework.data.mongodb.core.SimpleReactiveMongoDatabaseFactory;
 
-/** Where locks go if the application configures Spring Data MongoDB in code. Nothing listens at these addresses. */
+/**
+ * Where locks are stored if the application configures Spring Data MongoDB in code. Nothing listens at these addresses.
+ */
 @ExtendWith(OutputCaptureExtension.class)
 @Isolated("captures the output of the JVM")
 class SpringDataMongoDbTests {
@@ -59,7 +61,7 @@ class SpringDataMongoDbTests {
     private final ApplicationContextRunner application =
             locks.withConfiguration(AutoConfigurations.of(MongoAutoConfiguration.class));
 
-    /** Bound, so that no server can take it. */
+    /** Returns an address that refuses connections. The port stays bound so that no server can take it. */
     private static String closedPort() {
         Socket socket = new Socket();
         reserved.add(socket);

@@ -33,7 +33,7 @@ import org.springframework.core.io.ByteArrayResource;
 @Isolated
 class SuspiciousValueCheckTests {
 
-    /** As an editor saves it. */
+    /** Loads the content as UTF-8, as an editor would save it. */
     private static void load(PropertySourceLoader loader, String file, ConfigurableEnvironment environment) {
         try {
             for (PropertySource<?> source :

@@ -24,7 +24,10 @@ class TableInitializerTests {
 
     private final String url = "jdbc:h2:mem:" + UUID.randomUUID();
 
-    /** The database ends with its last connection, and H2 closes one that is not referenced any more. */
+    /**
+     * Keeps the database alive: H2 drops it with its last connection, and closes connections that are no longer
+     * referenced.
+     */
     @AutoClose("destroy")
     private final SingleConnectionDataSource administrator = new SingleConnectionDataSource(url, "sa", "", true);
 
@@ -37,7 +40,7 @@ class TableInitializerTests {
         context.getBean(LockManager.class).acquire(LockRequest.of("order")).close();
     }
 
-    /** The pool connects after the table was created, and each connection of the locks may be closed. */
+    /** The pool connects only after the table was created, and any lock connection may be closed. */
     @ParameterizedTest
     @ValueSource(strings = {"embedded", "always"})
     void databaseInMemoryLastsAsLongAsTheApplication(String mode) {
@@ -46,7 +49,7 @@ class TableInitializerTests {
                     .withPropertyValues("spring.datasource.url=" + url, "lock.jdbc.initialize-schema=" + mode)
                     .run(context -> {
                         lock(context);
-                        // Fails if the database of the start before is still there.
+                        // Fails if the database from the previous start still exists.
                         new JdbcTemplate(context.getBean(DataSource.class)).execute("create table orders (id int)");
                     });
         }

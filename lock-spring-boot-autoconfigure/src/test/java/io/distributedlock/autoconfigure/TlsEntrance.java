@@ -13,7 +13,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 
-/** Speaks TLS with clients, and forwards what they say to a server that does not. */
+/** A TLS-terminating proxy in front of a plaintext server. */
 final class TlsEntrance implements AutoCloseable {
 
     static final String PASSWORD = "changeit";
@@ -21,7 +21,7 @@ final class TlsEntrance implements AutoCloseable {
     private final URI server;
     private final SSLServerSocket entrance;
 
-    /** @param store a PKCS12 file that is made here, with the key and certificate of localhost */
+    /** @param store the PKCS12 file to create, with the key and certificate for localhost */
     TlsEntrance(String server, Path store) throws IOException, GeneralSecurityException, InterruptedException {
         this.server = URI.create(server);
         Process keytool = new ProcessBuilder(
@@ -85,7 +85,7 @@ final class TlsEntrance implements AutoCloseable {
                     try {
                         work.run();
                     } catch (IOException e) {
-                        // The client or the test has ended.
+                        // The client has disconnected, or the test has ended.
                     }
                 },
                 "tls-entrance");

@@ -22,7 +22,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 
-/** Each pool is told to work in the schema SHOP, and so do the locks. */
+/** Each pool is configured for the schema SHOP, and the locks must use it too. */
 class UnpooledDataSourceTests {
 
     private static final String HIKARI = "com.zaxxer.hikari.HikariDataSource";
@@ -70,7 +70,7 @@ class UnpooledDataSourceTests {
                 application.withPropertyValues("spring.datasource.type=" + pool[0], "spring.datasource." + pool[1]));
     }
 
-    /** The pool ignores the URL that Spring Boot gives it then. */
+    /** With a data source class name, the pool ignores the URL that Spring Boot passes to it. */
     @Test
     void locksUseTheDriverClassOfThePool() {
         assertLocksInSchema(application.withPropertyValues(
@@ -100,7 +100,7 @@ class UnpooledDataSourceTests {
                 .withPropertyValues("spring.datasource.hikari.schema=SHOP"));
     }
 
-    /** As many are that an application writes itself. */
+    /** A data source without the optional methods, like many that applications implement themselves. */
     private static class Minimal extends SimpleDriverDataSource {
 
         Minimal(String url) {

@@ -18,7 +18,7 @@ import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.mongodb.autoconfigure.MongoAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
-/** The application starts without its store, and health names the address. */
+/** The application starts while its store is unreachable, and the health details name the address. */
 @Timeout(60)
 class UnreachableStoreHealthTests {
 
@@ -33,7 +33,7 @@ class UnreachableStoreHealthTests {
                     LockAutoConfiguration.class,
                     LockHealthContributorAutoConfiguration.class));
 
-    /** Nothing listens there, and no other test starts a server there. */
+    /** Nothing listens at this address, and no other test starts a server on it. */
     private static final String ADDRESS = "127.0.0.1:1";
 
     @Test
@@ -69,7 +69,7 @@ class UnreachableStoreHealthTests {
         assertDown("Connection refused", "lock.backend=mongodb", "spring.mongodb.uri=mongodb://" + ADDRESS);
     }
 
-    /** As behind a firewall, or at a wrong host. */
+    /** Simulates a firewall or a wrong host. */
     @Tag("faults")
     @ParameterizedTest
     @CsvSource({
@@ -92,7 +92,7 @@ class UnreachableStoreHealthTests {
         }
     }
 
-    /** The first connection of a JVM can take longer than the timeout of the health check. */
+    /** A JVM's first connection can take longer than the health check's timeout. */
     private void assertDown(String reason, String... properties) {
         contextRunner
                 .withPropertyValues(properties)

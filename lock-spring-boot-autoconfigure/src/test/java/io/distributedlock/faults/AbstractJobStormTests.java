@@ -44,17 +44,17 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
  * {@code -Djob.offset=0} makes the clocks agree.
  */
 @Tag("faults")
-@SuppressWarnings("SystemOut") // it measures, too
+@SuppressWarnings("SystemOut") // also reports measurements
 abstract class AbstractJobStormTests {
 
     private static final int SECONDS = Integer.getInteger("job.seconds", 30);
     private static final int INSTANCES = Integer.getInteger("job.instances", 4);
     private static final Duration BETWEEN_ROLLING_RESTARTS = Duration.ofSeconds(Math.min(SECONDS * 2 / 3, 60));
 
-    /** How many milliseconds a clock may be ahead or behind. */
+    /** The maximum clock offset in either direction, in milliseconds. */
     private static final int MAX_OFFSET = Integer.getInteger("job.offset", 10_000);
 
-    /** After so many attempts the library gives a due time up. */
+    /** The number of attempts after which the library abandons a due time. */
     private static final int MAX_ATTEMPTS = 3;
 
     private enum Fault {
@@ -66,7 +66,7 @@ abstract class AbstractJobStormTests {
         ROLLING_RESTART
     }
 
-    /** @param run when the call that wrote it began */
+    /** @param run the start time of the call that wrote the page */
     private record Page(Instant due, int number, String tenant, Instant run, Instant began, Instant ended) {
 
         static Page of(ResultSet row, int index) throws SQLException {
@@ -93,19 +93,19 @@ abstract class AbstractJobStormTests {
     private SingleConnectionDataSource connection;
     private JdbcTemplate jdbc;
 
-    /** Due times after this one count. */
+    /** Only due times after this instant are verified. */
     private Instant start;
 
-    /** JDBC URL of the data. */
+    /** JDBC URL of the application's database. */
     abstract String database();
 
     /** Port of the lock store. */
     abstract int port();
 
-    /** Properties of the lock store, whose port is this one. */
+    /** Properties that configure the lock store at the given port. */
     abstract List<String> store(int port);
 
-    /** How long the store keeps the lock of an instance that is gone. */
+    /** How long the store keeps the lock of a dead instance. */
     abstract Duration lease();
 
     @BeforeEach
@@ -155,7 +155,8 @@ abstract class AbstractJobStormTests {
         try {
             end = Optional.of(storm());
         } finally {
-            // A violation replaces any other failure. After a timeout, the latest due times may still be under way.
+            // A violation takes precedence over any other failure. After a timeout, the latest runs may still be in
+            // progress.
             verifyOrPrintOutput(end.orElseGet(() -> Instant.now().minus(TIMEOUT.dividedBy(2))));
         }
     }
@@ -172,7 +173,7 @@ abstract class AbstractJobStormTests {
         }
     }
 
-    /** Returns the time up to which due times count. */
+    /** Injects faults, and returns the time up to which due times are verified. */
     private Instant storm() throws IOException {
         Instant deadline = Instant.now().plusSeconds(SECONDS);
         Instant rollingRestart = Instant.now().plus(BETWEEN_ROLLING_RESTARTS);
@@ -186,7 +187,7 @@ abstract class AbstractJobStormTests {
             }
         }
         Instant end = clocks().max(naturalOrder()).orElseThrow();
-        // The instance with the latest clock must have had its chance to repeat them.
+        // The instance whose clock is furthest behind must have had a chance to repeat these due times.
         await().atMost(TIMEOUT).until(() -> clocks().allMatch(end::isBefore) && isSettledUntil(end));
         return end;
     }
@@ -202,7 +203,7 @@ abstract class AbstractJobStormTests {
     }
 
     private void strike(Fault fault) throws IOException {
-        // A busy machine starts instances slowly. With more of them down, there would be little to see.
+        // A busy machine starts instances slowly. With more than one down, the test would exercise little.
         await().atMost(TIMEOUT)
                 .until(() -> instances.stream().filter(JobInstance::isUp).count() >= INSTANCES - 1);
         boolean atRandom = random.nextInt(4) == 0;
@@ -219,7 +220,7 @@ abstract class AbstractJobStormTests {
         }
     }
 
-    /** Replaces one instance after the other, each as soon as the one before is up. */
+    /** Replaces the instances one by one, each as soon as the previous one is up. */
     private void restartInTurn(Instant deadline) throws IOException {
         faults.merge(Fault.ROLLING_RESTART, 1, Integer::sum);
         for (JobInstance instance : instances) {
@@ -362,8 +363,8 @@ abstract class AbstractJobStormTests {
     }
 
     /**
-     * Only a run that was itself disturbed may have committed its last page without recording that it is done. This counts calls
-     * of the method, since the checkpoint would hide a second run from the data.
+     * Only a disturbed run may have committed its last page without recording its completion. Counts method calls,
+     * because the checkpoint would hide a second run in the data.
      */
     private static List<Run> repeatedWithoutCause(
             List<Instant> due, List<Run> runs, Map<Instant, List<Page>> completions) {

@@ -20,21 +20,21 @@ import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Holders are paused for longer than their leases, and continue. The fence rejects what they do then. */
+/** Holders are paused for longer than their leases, and then resumed. The fence rejects their late writes. */
 @Tag("faults")
 abstract class AbstractPausedHolderTests {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int COUNTERS = FencedProcess.COUNTERS;
 
-    /** Each pauses ten holders at once. */
+    /** The number of pauses. Each affects ten holders at once. */
     private static final int PAUSES = 5;
 
     private JdbcTemplate jdbc;
     private ChildJvm first;
     private ChildJvm second;
 
-    /** JDBC URL of data and marks. */
+    /** JDBC URL of the database with the data and the fencing marks. */
     abstract String database();
 
     /** Properties of the lock store. */
@@ -81,7 +81,8 @@ abstract class AbstractPausedHolderTests {
             awaitAll(first, "READ", COUNTERS * pause);
             first.send(Signal.STOP);
             second.say("add");
-            // They get the locks after the leases, and then wait for the open transactions of the first process.
+            // The second process gets the locks when the leases expire, then waits for the first one's open
+            // transactions.
             long before = (long) COUNTERS * (pause - 1);
             Throughout.check(
                     lease().plusSeconds(1),

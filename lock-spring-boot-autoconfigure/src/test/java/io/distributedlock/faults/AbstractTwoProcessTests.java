@@ -18,10 +18,10 @@ import org.junit.jupiter.api.Test;
 @Tag("faults")
 abstract class AbstractTwoProcessTests {
 
-    /** The lease in Redis, the session in ZooKeeper. */
+    /** The lease time in Redis, or the session timeout in ZooKeeper. */
     static final Duration LEASE = Duration.ofSeconds(4);
 
-    /** What a busy machine may add to an upper limit. */
+    /** The allowance on upper time limits for a busy machine. */
     private static final Duration SLACK = Duration.ofSeconds(10);
 
     private static final Duration PATIENCE = Duration.ofSeconds(40);
@@ -169,7 +169,7 @@ abstract class AbstractTwoProcessTests {
         stopServer();
         startServer();
         second.say("lock");
-        // Longer than the lease, so that only renewals after the outage can have kept it.
+        // Longer than the lease, so only renewals after the outage can have kept the lock.
         Throughout.check(LEASE.multipliedBy(2), () -> {
             if (hasHeld(second)) {
                 assertThat(await(second, "HELD").micros())
@@ -229,7 +229,7 @@ abstract class AbstractTwoProcessTests {
         return new Said(0, System.currentTimeMillis() * 1000);
     }
 
-    /** A line of a process, with its time. Both processes have the same clock. */
+    /** The token and timestamp of a line that a process printed. Both processes use the same clock. */
     private record Said(long token, long micros) {
 
         static Said parse(String line) {

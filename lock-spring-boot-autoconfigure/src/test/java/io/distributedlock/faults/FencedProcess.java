@@ -22,9 +22,9 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * One instance of an application with a database, in its own JVM. It reads commands from its input: {@code add} adds one to
- * each of ten counters, each with its own lock, and waits between reading and writing for {@code go}; {@code hold} takes the
- * locks, waits for {@code go}, and enters the fences without checking its leases. It prints the result of each.
+ * An application instance with a database, in a separate JVM. Reads commands from standard input and prints each
+ * result: {@code add} increments ten counters, each under its own lock, and waits for {@code go} between read and
+ * write; {@code hold} acquires the locks, waits for {@code go}, and enters the fences without checking its leases.
  */
 @SuppressWarnings("SystemOut") // the test reads the output
 final class FencedProcess {
@@ -71,7 +71,7 @@ final class FencedProcess {
         }
     }
 
-    /** A task that may fail in any way. */
+    /** A task that may throw any exception. */
     private interface Task {
         void run(int id) throws Exception;
     }

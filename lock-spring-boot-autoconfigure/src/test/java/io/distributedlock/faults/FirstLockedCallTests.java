@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * On a busy processor, a JVM needs seconds to open its first connection. The first locked call gets its lock nevertheless,
- * whenever it comes.
+ * On a busy CPU, a JVM needs seconds to open its first connection. The first locked call must still get its lock,
+ * whenever it is made.
  */
 @Tag("faults")
 @EnabledOnOs(OS.LINUX)
@@ -62,7 +62,7 @@ class FirstLockedCallTests {
     }
 
     private static void runs(First first, String wait, String backend, String address) throws IOException {
-        // The process of the test before was killed while it held its lock.
+        // The previous test's process was killed while it held its lock.
         String namespace = "--lock.namespace=" + UUID.randomUUID();
         try (ChildJvm application = ChildJvm.startOnOneProcessor(
                 StartingProcess.class, "--first=" + first, "--wait=" + wait, namespace, backend, address)) {

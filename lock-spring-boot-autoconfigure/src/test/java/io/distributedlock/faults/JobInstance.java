@@ -17,16 +17,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A {@link JobProcess} across its restarts: the faults that it suffers, and the runs that it reports. */
+/** A {@link JobProcess} across its restarts: the faults injected into it, and the runs that it reports. */
 final class JobInstance implements AutoCloseable {
 
     static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     /**
-     * A call of the job that reached its method, as the outer aspect saw it. The times are real ones.
+     * A call of the job that reached its method, as the outer aspect saw it. Times are real time, without the clock
+     * offset.
      *
      * @param ended empty if the call has not returned, or its process died first
-     * @param disturbed whether it lost its lock, or a fault of its own instance struck during the call
+     * @param disturbed whether the call lost its lock, or a fault hit its instance during the call
      */
     record Run(Instant due, long token, Duration offset, Instant began, Optional<Instant> ended, boolean disturbed) {
 
@@ -35,7 +36,7 @@ final class JobInstance implements AutoCloseable {
                     && (token == earlier.token ? began.isAfter(earlier.began) : token > earlier.token);
         }
 
-        /** A run that takes longer than the period skips the due times that pass meanwhile on its clock. */
+        /** A run that takes longer than the period skips the due times that pass on its clock while it runs. */
         boolean skips(Instant other) {
             Instant then = other.minus(offset);
             return ended.filter(end -> !end.isBefore(began.plus(JobProcess.PERIOD)))
@@ -52,12 +53,12 @@ final class JobInstance implements AutoCloseable {
     private final List<Run> earlierRuns = new ArrayList<>();
     private final List<String> earlierLines = new ArrayList<>();
 
-    /** Of the current process. */
+    /** The outages of the current process. */
     private final List<Outage> outages = new ArrayList<>();
 
     private ChildJvm process;
 
-    /** @param proxy between the instance and the lock store */
+    /** @param proxy the proxy between the instance and the lock store */
     JobInstance(TcpProxy proxy, Duration offset, List<String> arguments) throws IOException {
         this.proxy = proxy;
         this.offset = offset;
@@ -85,7 +86,7 @@ final class JobInstance implements AutoCloseable {
         }
     }
 
-    /** The time on its own clock since which it has seen every due time; empty while it starts. */
+    /** The time, on the instance's clock, since which it has seen every due time; empty during startup. */
     Optional<Instant> healthySince() {
         return process.lines().stream()
                 .filter(line -> line.startsWith("READY "))
@@ -97,7 +98,7 @@ final class JobInstance implements AutoCloseable {
                         .plus(offset));
     }
 
-    /** The due time that it runs now. */
+    /** The due time of the run in progress. */
     Optional<Instant> running() {
         return currentRuns().stream()
                 .filter(run -> run.ended().isEmpty())
@@ -105,7 +106,10 @@ final class JobInstance implements AutoCloseable {
                 .findFirst();
     }
 
-    /** Whether its scheduler has passed this due time without calling the job: it was down, busy or stalled for a whole period. */
+    /**
+     * Whether the scheduler has passed this due time without calling the job, because the instance was down, busy or
+     * stalled for a whole period.
+     */
     boolean hasNotFired(Instant due) {
         Instant from = due.minus(offset);
         Instant to = from.plus(JobProcess.PERIOD);
@@ -120,7 +124,7 @@ final class JobInstance implements AutoCloseable {
                         .noneMatch(call -> !call.isBefore(from) && call.isBefore(to));
     }
 
-    /** The output of all its processes. */
+    /** The output of all processes of this instance. */
     Stream<String> lines() {
         return Stream.concat(earlierLines.stream(), process.lines().stream());
     }
@@ -207,7 +211,7 @@ final class JobInstance implements AutoCloseable {
         outages.add(new Outage(from, Instant.now()));
     }
 
-    /** Lets time pass: there is no event to wait for. */
+    /** Waits for a fixed time, because there is no event to wait for. */
     static void pass(Duration time) {
         await().timeout(time.plus(TIMEOUT)).pollDelay(time).until(() -> true);
     }

@@ -64,7 +64,7 @@ final class JobProcess {
     private JobProcess() {}
 
     @Configuration(proxyBeanMethods = false)
-    @ImportAutoConfiguration({ // Without the rest, it starts in a third of the time.
+    @ImportAutoConfiguration({ // Importing only these cuts the startup time to a third.
         AopAutoConfiguration.class,
         DataSourceAutoConfiguration.class,
         DataSourceTransactionManagerAutoConfiguration.class,
@@ -92,7 +92,10 @@ final class JobProcess {
             return scheduler -> scheduler.setClock(clock);
         }
 
-        /** Where the lines of the locks can be cut, and those of the data not. */
+        /**
+         * A separate data source for locks, so that their connections can be cut without affecting the data
+         * connections.
+         */
         @Bean(defaultCandidate = false)
         @LockClient
         @ConditionalOnProperty("locks.url")
@@ -103,7 +106,7 @@ final class JobProcess {
 
     private record Call(String tenant, long began) {}
 
-    /** Advice outside the lock, which a run that is taken over must pass like any other. */
+    /** Advice outside the lock. A takeover must pass through it like any other run. */
     @Aspect
     @Order(1)
     static class Tenants {
@@ -154,7 +157,7 @@ final class JobProcess {
             return PAGES;
         }
 
-        /** The database knows when the transaction began, which is before it entered the fence. */
+        /** Records the database's transaction start time, which precedes entering the fence. */
         @Override
         public void load(Instant due, int page) {
             fence.enter("import", locks.current("import").orElseThrow());
@@ -165,7 +168,7 @@ final class JobProcess {
                     page,
                     call().tenant(),
                     call().began());
-            // A slow commit, so that faults also strike between the checkpoint and the commit.
+            // Slows the commit down, so that faults also occur between the checkpoint and the commit.
             TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                 @Override
                 public void beforeCommit(boolean readOnly) {

@@ -19,8 +19,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * One instance that stands for a role, in its own JVM. While it leads, it writes its fencing token to a file that refuses smaller
- * ones. It prints the first write of each leadership, and each refusal.
+ * An instance that competes for leadership of a role, in a separate JVM. While it leads, it writes its fencing token to
+ * a file that rejects smaller ones. Prints the first write of each leadership, and each rejection.
  */
 @SuppressWarnings("SystemOut") // the test reads the output
 final class LeaderProcess implements LeaderElection.Listener {
@@ -29,7 +29,9 @@ final class LeaderProcess implements LeaderElection.Listener {
 
     private static final VarHandle LONGS = MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.nativeOrder());
 
-    /** The greatest token so far, shared by all instances without a lock: one that is stopped would keep it. */
+    /**
+     * The highest token so far. All instances share it without a lock, because a paused instance would keep that lock.
+     */
     private final ByteBuffer resource;
 
     private long lastWritten;
@@ -54,9 +56,9 @@ final class LeaderProcess implements LeaderElection.Listener {
             try {
                 election.runIfLeader(ROLE, () -> instance.write(locks));
             } catch (LockLostException late) {
-                // It was stopped in the middle: what it wrote was refused, or came first.
+                // The process was paused mid-task: its write was either rejected or came before the next leader's.
             }
-            Thread.sleep(10); // the pause of a job that runs all the time
+            Thread.sleep(10); // the interval of a continuously running job
         }
     }
 

@@ -17,9 +17,9 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * One instance of an application, in its own JVM. It reads commands from its input: {@code lock} takes the lock and works
- * until {@code finish}; {@code chain} passes the lock between its threads until the process dies; {@code waiters} counts the
- * waiting claims in the store. It prints what happens, with the time in microseconds.
+ * An application instance in a separate JVM. Reads commands from standard input: {@code lock} acquires the lock and
+ * works until {@code finish}; {@code chain} hands the lock off between threads until the process dies; {@code waiters}
+ * counts the waiting claims in the store. Prints each event with its time in microseconds.
  */
 @SuppressWarnings("SystemOut") // the test reads the output
 final class LockProcess {

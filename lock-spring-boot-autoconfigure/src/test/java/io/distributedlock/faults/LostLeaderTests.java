@@ -18,9 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three instances that stand for one role, and lose their leader again and again. */
+/** Three instances compete for one role, and repeatedly lose their leader. */
 @Tag("faults")
-@SuppressWarnings("SystemOut") // it measures, too
+@SuppressWarnings("SystemOut") // also reports measurements
 class LostLeaderTests {
 
     @RegisterExtension
@@ -83,7 +83,7 @@ class LostLeaderTests {
 
     private record Leader(ChildJvm instance, long token) {}
 
-    /** Awaits the one that writes with at least this token. */
+    /** Waits for a leader that writes with at least this token. */
     private Leader leader(long least) {
         List<Leader> found = new ArrayList<>();
         Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until(() -> {
@@ -101,7 +101,10 @@ class LostLeaderTests {
         return found.get(0);
     }
 
-    /** No two leaders share a token. A stopped leader can be refused once; repeated refusals mean a token out of order. */
+    /**
+     * No two leaders share a token. A paused leader can be rejected once; repeated rejections mean an out-of-order
+     * token.
+     */
     private void verifyTokens() {
         assertThat(instances.stream().flatMap(instance -> instance.lines().stream()))
                 .filteredOn(line -> line.startsWith("WRITES ") || line.startsWith("REFUSED "))
@@ -113,7 +116,7 @@ class LostLeaderTests {
         long next = leader(lost.token + 1).token;
         Duration time = Duration.ofNanos(System.nanoTime() - since);
         longest = time.compareTo(longest) > 0 ? time : longest;
-        assertThat(time).isLessThan(LEASE.plusSeconds(20)); // a second on a quiet machine
+        assertThat(time).isLessThan(LEASE.plusSeconds(20)); // one second on an idle machine
         return next;
     }
 }

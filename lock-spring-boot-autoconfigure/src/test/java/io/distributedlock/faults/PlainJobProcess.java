@@ -13,7 +13,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** One instance of {@link RolledOutJobTests}. Uses only what every version of the library has. */
+/** One instance of {@link RolledOutJobTests}. Uses only API that every version of the library has. */
 @SuppressWarnings("SystemOut") // the test reads the output
 final class PlainJobProcess {
 

@@ -25,7 +25,10 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
-/** One instance of {@link RolledOutJobRecordTests}. After a line on its input, its next run hangs. Uses the released API only. */
+/**
+ * One instance of {@link RolledOutJobRecordTests}. A line on standard input makes its next run hang. Uses only the
+ * released API.
+ */
 @SuppressWarnings("SystemOut") // the test reads the output
 final class RecordedJobProcess {
 
@@ -44,7 +47,7 @@ final class RecordedJobProcess {
     @Import(Job.class)
     static class Application {
 
-        /** With {@code --late=true} it fires 700 ms after the other instance, which therefore gets the lock first. */
+        /** With {@code --late=true}, fires 700 ms after the other instance, which therefore gets the lock first. */
         @Bean
         ThreadPoolTaskScheduler taskScheduler(@Value("${late:false}") boolean late) {
             ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();

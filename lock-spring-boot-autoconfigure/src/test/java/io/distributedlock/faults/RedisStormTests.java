@@ -83,7 +83,7 @@ class RedisStormTests {
             instances.forEach(instance -> instance.awaitLine("DONE"::equals, PATIENCE));
         } finally {
             instances.forEach(ChildJvm::close);
-            verifyHistory(); // a violation replaces any other failure
+            verifyHistory(); // a violation takes precedence over any other failure
         }
     }
 
@@ -111,7 +111,9 @@ class RedisStormTests {
         master.resume();
     }
 
-    /** The replica is complete before it takes over, so no lock is lost. Open connections stay at the old master. */
+    /**
+     * The replica has caught up before it is promoted, so no lock is lost. Open connections stay with the old master.
+     */
     private void failOver(TcpProxy address) {
         await().atMost(PATIENCE)
                 .pollInterval(Duration.ofMillis(300))
@@ -128,7 +130,7 @@ class RedisStormTests {
         address.leadTo(port(master));
     }
 
-    /** The server rejects this during another failover, and before its replica has reconnected. */
+    /** The server rejects the command during another failover, and before its replica has reconnected. */
     private void startFailOver() {
         ProtocolKeyword command = () -> "FAILOVER".getBytes(StandardCharsets.US_ASCII);
         try {
@@ -137,7 +139,7 @@ class RedisStormTests {
                     redis -> redis.dispatch(
                             command, new StatusOutput<>(StringCodec.UTF8), new CommandArgs<>(StringCodec.UTF8)));
         } catch (RedisCommandExecutionException notNow) {
-            // repeated soon
+            // The caller retries.
         }
     }
 
@@ -188,7 +190,7 @@ class RedisStormTests {
                 .toList();
     }
 
-    /** Lets time pass: there is no event to wait for. */
+    /** Waits for a fixed time, because there is no event to wait for. */
     private static void pass(Duration time) {
         await().timeout(time.plusSeconds(10)).pollDelay(time).until(() -> true);
     }

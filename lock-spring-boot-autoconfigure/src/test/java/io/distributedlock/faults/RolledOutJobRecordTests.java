@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The released version and this build read each other's job records: neither repeats a completed run, and each takes one over. */
+/**
+ * The released version and this build read each other's job records: neither repeats a completed run, and each can take
+ * over a run from the other.
+ */
 @Tag("released")
 @Timeout(300)
 class RolledOutJobRecordTests {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Instances of the released version, which knows no records of runs, have a job together with those of this build. */
+/** An instance of the released version shares a job with an instance of this build. */
 @Tag("faults")
 @Tag("released")
 class RolledOutJobTests {

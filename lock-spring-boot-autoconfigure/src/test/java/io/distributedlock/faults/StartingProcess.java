@@ -16,13 +16,13 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /**
- * An application that makes its first locked call during startup, at the moment {@code --first} with the wait time
- * {@code --wait}. It prints {@code RAN}, or {@code FAILED} with the reason.
+ * An application that makes its first locked call during startup, in the phase {@code --first} and with the wait time
+ * {@code --wait}. Prints {@code RAN}, or {@code FAILED} with the reason.
  */
 @SuppressWarnings("SystemOut") // the test reads the output
 final class StartingProcess {
 
-    /** When an application may first need a lock. */
+    /** The startup phases in which an application may first need a lock. */
     enum First {
         POST_CONSTRUCT,
         RUNNER,

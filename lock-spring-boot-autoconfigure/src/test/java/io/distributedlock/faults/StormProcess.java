@@ -17,8 +17,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * One instance of {@link RedisStormTests}: its threads take random locks until a line arrives on the standard input. It writes
- * a line for each hold into a file: name, token, start and end by the monotonic clock, which all processes share.
+ * One instance of {@link RedisStormTests}. Its threads acquire random locks until a line arrives on standard input.
+ * Writes one line per hold to a file: name, token, start and end. The times come from the monotonic clock, which all
+ * processes share.
  */
 @SuppressWarnings("SystemOut") // the test reads the output
 final class StormProcess {
@@ -61,15 +62,18 @@ final class StormProcess {
 
     private static void awaitTheEnd() throws IOException {
         while (System.in.read() != '\n') {
-            // not a whole line yet
+            // Reads up to the end of the line.
         }
     }
 
-    /** @param outlastsLeases whether each hold needs renewals. Such holds have names of their own, so that they delay no short ones */
+    /**
+     * @param outlastsLeases whether each hold needs renewals. Such holds use separate names to avoid delaying short
+     *     ones
+     */
     private static void work(LockEngine locks, PrintWriter holds, boolean outlastsLeases) {
         ThreadLocalRandom random = ThreadLocalRandom.current();
         while (!over) {
-            // Half of the short calls meet at a few names.
+            // Half of the short calls contend for a few names.
             String name = outlastsLeases
                     ? "long-" + random.nextInt(2)
                     : "name-" + random.nextInt(random.nextBoolean() ? NAMES : 5);
@@ -86,7 +90,7 @@ final class StormProcess {
         }
     }
 
-    /** Returns when the work ended. For a lease that was lost, that is the last deadline that it reported, at the latest. */
+    /** Returns the time at which the work ended. For a lost lease, that is no later than its last reported deadline. */
     private static long hold(Lease lease, long from, long work) {
         long deadline = from;
         while (true) {

@@ -22,7 +22,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
 
-/** Changes settings of Reactor and Micrometer for the whole JVM. */
+/** Changes JVM-wide settings of Reactor and Micrometer. */
 @Isolated
 class LockCallAccessorTests {
 

@@ -18,7 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.util.ClassUtils;
 
-/** Each piece of Java in the manual is a part of compiled code. {@code …} stands for anything, and comments do not count. */
+/**
+ * Each Java example in the manual is an excerpt of compiled code. {@code …} matches anything, and comments are ignored.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DocumentedCodeTests {
 
@@ -51,7 +53,7 @@ class DocumentedCodeTests {
                                 pattern(IMPORT.matcher(example).replaceAll("")).asPredicate()));
     }
 
-    /** Otherwise readers guess where the types of this library are. */
+    /** Without imports, readers would have to guess the packages of this library's types. */
     @ParameterizedTest
     @MethodSource("pages")
     void pageImportsOurTypes(Path page) throws IOException {

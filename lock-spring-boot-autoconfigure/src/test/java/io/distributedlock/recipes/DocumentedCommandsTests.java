@@ -11,8 +11,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Commands of the manual can be pasted into bash, zsh and PowerShell. A prompt of zsh takes no comments, and looks for files
- * where it sees a {@code ?} or {@code *}; PowerShell cuts {@code -Da.b=c} at the dot. Quotes prevent it.
+ * Commands in the manual can be pasted into bash, zsh and PowerShell. Interactive zsh accepts no comments, and expands
+ * {@code ?} and {@code *} as globs; PowerShell splits {@code -Da.b=c} at the dot. Quoting prevents the expansion and
+ * the split.
  */
 class DocumentedCommandsTests {
 

@@ -2,7 +2,7 @@ package io.distributedlock.recipes;
 
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Counts how often they were sent. */
+/** Counts how often invoices were sent. */
 class Invoices {
 
     private final AtomicInteger sent = new AtomicInteger();

@@ -23,7 +23,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.integration.support.locks.DefaultLockRegistry;
 import org.springframework.integration.support.locks.LockRegistry;
 
-/** Applications that keep the interfaces of another library, or its locks for one release. */
+/** Applications that keep another library's interfaces, or keep its locks for one release. */
 class LockRegistryMigrationTests {
 
     @Configuration(proxyBeanMethods = false)

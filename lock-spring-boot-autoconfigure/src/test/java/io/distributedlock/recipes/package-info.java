@@ -1,4 +1,4 @@
-/** The code that the pages of docs show, as tests of a small shop. */
+/** The code examples from the docs, as tests of a small shop. */
 @NullMarked
 package io.distributedlock.recipes;
 

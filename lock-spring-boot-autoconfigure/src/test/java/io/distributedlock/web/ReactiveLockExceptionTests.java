@@ -83,7 +83,7 @@ class ReactiveLockExceptionTests {
         }
     }
 
-    /** Controller advice does not apply here. */
+    /** Functional endpoints, to which controller advice does not apply. */
     @Configuration(proxyBeanMethods = false)
     @EnableWebFlux
     static class Functions {
@@ -136,7 +136,7 @@ class ReactiveLockExceptionTests {
                         .isEqualTo("Another request is working on this. Try again later."));
     }
 
-    /** Many applications have one. */
+    /** A global exception handler, as many applications have. */
     @Order(-2)
     static class Handler implements WebExceptionHandler {
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test
 import org.springframework.beans.factory.annotation.Autowired
 import org.springframework.transaction.annotation.Transactional
 
-/** The transaction of a coroutine is a reactive one, for which a note cannot wait. */
+/** A coroutine's transaction is reactive, so a note cannot be deferred until its commit. */
 class CoroutineNoteTests {
 
     open class Pages {

@@ -16,7 +16,7 @@ import org.springframework.boot.testcontainers.service.connection.ServiceConnect
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.utility.DockerImageName;
 
-/** Without a container engine: the containers here are never started, and say where they would be. */
+/** Needs no container engine: the containers are never started, and only report an address. */
 class ServiceConnectionTests {
 
     @Test

@@ -30,7 +30,7 @@ class TestLocksTests {
     @Autowired
     private Shop shop;
 
-    /** Under the lock of order 7. */
+    /** Runs the work under the lock of order 7. */
     private void run(Runnable work) {
         shop().whilePaying = work;
         try {

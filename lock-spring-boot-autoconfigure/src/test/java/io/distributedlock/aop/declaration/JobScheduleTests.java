@@ -13,7 +13,7 @@ import org.springframework.scheduling.support.CronTrigger;
 
 class JobScheduleTests {
 
-    @SuppressWarnings("unused") // read by their annotations
+    @SuppressWarnings("unused") // only their annotations are read
     private static class Jobs {
 
         @Scheduled(cron = "0 30 2 * * *", zone = "Europe/Berlin")

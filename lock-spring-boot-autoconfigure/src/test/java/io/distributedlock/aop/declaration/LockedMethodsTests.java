@@ -170,7 +170,7 @@ class LockedMethodsTests {
         return new LockedMethods(beans, new LockManagers(beans, Map.of()));
     }
 
-    /** Loads the classes of this test again, except one. */
+    /** Reloads the classes of this test, except {@code Gone}. */
     private static final class WithoutGone extends ClassLoader {
 
         WithoutGone() {

@@ -1,6 +1,6 @@
 package io.distributedlock.autoconfigure.app;
 
-/** Mapped by orm.xml: no annotation tells that it belongs to JPA. */
+/** Mapped by orm.xml, so no annotation identifies it as a JPA entity. */
 public class Parcel {
 
     private long id;

@@ -49,11 +49,11 @@ abstract class JdbcFenceContract {
     @BeforeEach
     void begin() {
         database = open();
-        // Longer than PostgreSQL's deadlock_timeout of a second.
+        // Longer than PostgreSQL's deadlock_timeout of one second.
         fence = database.fence().lockWait(Duration.ofSeconds(2)).build();
     }
 
-    /** Called first by tests that wait for a timeout, for a database that ignores the timeout of a statement. */
+    /** Called first by tests that wait for a timeout. A hook for databases that ignore statement timeouts. */
     protected void expectATimeout() {}
 
     @AfterEach
@@ -387,7 +387,7 @@ abstract class JdbcFenceContract {
         return new FencingToken("lock", 0, number, holder);
     }
 
-    /** An open transaction that has entered. */
+    /** An open transaction that has entered the fence. */
     final class Held {
 
         private final CountDownLatch mayCommit = new CountDownLatch(1);

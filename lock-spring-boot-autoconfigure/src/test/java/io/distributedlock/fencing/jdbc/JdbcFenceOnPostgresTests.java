@@ -43,7 +43,7 @@ class JdbcFenceOnPostgresTests extends JdbcFenceTransactionContract {
         fence.enter("order", token(4, "b"));
     }
 
-    /** Longer than the default of 5s, so a lower limit shows that the setting is used. */
+    /** The lock wait exceeds the default of 5s, so a lower bound on the elapsed time shows that the setting is used. */
     @Test
     void configuredLockWaitIsUsed() {
         JdbcFence patient = database.fence().lockWait(Duration.ofSeconds(7)).build();

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.transaction.TransactionDefinition;
 
-/** Holders overlap on purpose: which order of statements loses updates? */
+/** Makes holders overlap on purpose, to show which statement orders lose updates. */
 @Tag("faults")
 class LostUpdateTests {
 
@@ -69,7 +69,7 @@ class LostUpdateTests {
         assertThat(outcome.refused()).as("late holders").isPositive();
     }
 
-    /** Not in REPEATABLE READ, where a fence rejects transactions that have read before. */
+    /** Excludes REPEATABLE READ, where the fence rejects transactions that have already read. */
     @ParameterizedTest
     @EnumSource(names = {"H2", "POSTGRES", "MARIADB"})
     void raisingTheMarkWithTheWriteLosesUpdates(Kind kind) {

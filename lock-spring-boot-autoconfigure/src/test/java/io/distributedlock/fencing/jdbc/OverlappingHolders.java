@@ -63,7 +63,7 @@ final class OverlappingHolders implements AutoCloseable {
                 committed.incrementAndGet();
             } catch (StaleTokenException e) {
                 refused.incrementAndGet();
-                // Counted before the commit, and so before it can reject another holder.
+                // A holder updates lastEntered before its commit, and so before it can cause another's rejection.
                 if (lastEntered.get() < number) {
                     wronglyRefused.incrementAndGet();
                 }

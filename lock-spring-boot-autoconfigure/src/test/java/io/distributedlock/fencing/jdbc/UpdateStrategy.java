@@ -4,7 +4,7 @@ import io.distributedlock.fencing.FencingToken;
 import io.distributedlock.fencing.StaleTokenException;
 import java.util.concurrent.locks.LockSupport;
 
-/** How a transaction adds one to a counter: one correct order of statements and two wrong ones. */
+/** How a transaction increments a counter: one correct statement order and two wrong ones. */
 enum UpdateStrategy {
     ENTER_READ_WRITE {
         @Override

@@ -37,7 +37,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
 
-/** A service that keeps a mark, and a client that holds the lock, over real HTTP. */
+/** A service that keeps a fencing mark and a client that holds the lock, over real HTTP. */
 class FencedServiceTests {
 
     @Configuration(proxyBeanMethods = false)

@@ -105,7 +105,7 @@ class FailedRunsTests extends JobFixture {
         awaitRuns("one", "two");
     }
 
-    /** Otherwise the run would be lost if no other instance stands by. */
+    /** Without the repeat, the run would be lost if there is no standby instance. */
     @Test
     void instanceThatLostItsLockRepeatsTheRunIfNobodyElseDoes() {
         assertThatIllegalStateException()
@@ -159,7 +159,7 @@ class FailedRunsTests extends JobFixture {
         assertThat(runs).containsExactly("one", "one");
     }
 
-    /** The run would hang again. */
+    /** A repeated run would hang again. */
     @Test
     void runThatExceedsItsMaxHoldTimeIsNotRepeatedByItsInstance() {
         lock = lock.maxHoldTime(Duration.ofMillis(100));

@@ -30,7 +30,7 @@ class JobRunsTests extends JobFixture {
         assertThat(runs).containsExactly("one", "two");
     }
 
-    /** As Spring does on a single instance. */
+    /** Spring does the same on a single instance. */
     @Test
     void dueTimesThatPassDuringTheRunAreSkipped() {
         one.runAt(DUE, () -> {

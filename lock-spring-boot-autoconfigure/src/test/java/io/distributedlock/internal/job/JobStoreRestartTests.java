@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The store of the records is restarted between and during the runs. */
+/** The store that keeps the job records is restarted between and during runs. */
 @Tag("faults")
 class JobStoreRestartTests extends JobFixture {
 
@@ -54,7 +54,7 @@ class JobStoreRestartTests extends JobFixture {
         awaitRuns("one", "late");
     }
 
-    /** No record shows that the run is done. The later runs are not repeated. */
+    /** No record shows that the run is done. Later runs are not repeated. */
     @Test
     void lateInstanceRepeatsTheLastRunIfTheStoreHasLostIt() {
         connect(forgetful, "forgotten");

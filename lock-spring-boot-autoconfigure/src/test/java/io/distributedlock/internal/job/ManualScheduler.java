@@ -19,7 +19,7 @@ import org.springframework.scheduling.Trigger;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.scheduling.support.SimpleTriggerContext;
 
-/** A scheduler in virtual time. Timers never fire by themselves, and one-time work waits for {@link #runNext()}. */
+/** A scheduler in virtual time. Timers never fire by themselves, and one-shot tasks wait for {@link #runNext()}. */
 final class ManualScheduler implements TaskScheduler {
 
     private final Queue<Runnable> submitted = new ConcurrentLinkedQueue<>();
@@ -38,7 +38,7 @@ final class ManualScheduler implements TaskScheduler {
                 .forEach(job -> job.getTask().getRunnable().run());
     }
 
-    /** Waits for one-time work, and runs it on this thread. */
+    /** Waits for a one-shot task, and runs it on this thread. */
     void runNext() {
         await().atMost(Duration.ofSeconds(30))
                 .pollInterval(Duration.ofMillis(5))
@@ -46,7 +46,7 @@ final class ManualScheduler implements TaskScheduler {
         submitted.remove().run();
     }
 
-    /** Runs one-time work until the condition holds. A stall can make a claim be withdrawn and sent again. */
+    /** Runs one-shot tasks until the condition holds. A stall can cause a claim to be withdrawn and resent. */
     void runUntil(BooleanSupplier condition) {
         while (!condition.getAsBoolean()) {
             runNext();

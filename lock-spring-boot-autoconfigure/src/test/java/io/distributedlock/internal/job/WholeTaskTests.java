@@ -205,7 +205,7 @@ class WholeTaskTests extends SpringJobFixture {
         }
     }
 
-    /** The timer is always behind, and catches up while the clock stands still. */
+    /** The timer is always behind, and catches up while the clock is frozen. */
     @Test
     void singleInstanceWithFixedRateLosesNoRun() {
         application(AlwaysLate.class).run(application -> {

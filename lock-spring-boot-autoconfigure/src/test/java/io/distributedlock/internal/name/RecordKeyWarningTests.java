@@ -30,7 +30,7 @@ class RecordKeyWarningTests {
         }
     }
 
-    /** Has a text like that of Lombok for a nested class. */
+    /** Its toString() resembles Lombok's for a nested class. */
     static class Account {
         @Override
         public String toString() {

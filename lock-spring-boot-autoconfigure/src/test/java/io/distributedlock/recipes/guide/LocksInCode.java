@@ -14,7 +14,7 @@ class LocksInCode {
         this.locks = locks;
     }
 
-    @SuppressWarnings({"CheckReturnValue", "FutureReturnValueIgnored", "resource"}) // a list of what there is
+    @SuppressWarnings({"CheckReturnValue", "FutureReturnValueIgnored", "resource"}) // only lists the API
     void all() {
         locks.withLock(LockRequest.of("stock:42"), () -> reserve(42));
 

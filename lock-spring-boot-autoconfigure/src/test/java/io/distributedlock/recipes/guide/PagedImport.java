@@ -6,7 +6,7 @@ import io.distributedlock.job.DueTime;
 import java.time.Instant;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The guide's job with a checkpoint. Tests that kill its process give it a schedule and pages. */
+/** The guide's job with a checkpoint. Tests that kill its process supply the schedule and the pages. */
 public class PagedImport {
 
     public interface Pages {

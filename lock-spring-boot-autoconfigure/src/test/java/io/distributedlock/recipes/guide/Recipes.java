@@ -11,7 +11,7 @@ import org.springframework.batch.core.job.JobExecution;
 import org.springframework.batch.core.job.parameters.JobParameters;
 import org.springframework.batch.core.launch.JobOperator;
 
-/** What people ask for most. */
+/** The most common use cases. */
 public final class Recipes {
 
     private Recipes() {}

@@ -21,7 +21,7 @@ value class Batch(val orders: List<OrderId>)
 
 data class Order(val id: OrderId, val customer: String)
 
-/** Kotlin boxes value classes only in some places. The lock is the same in all of them. */
+/** Kotlin boxes value classes only in some contexts. The lock is the same in all of them. */
 @Isolated
 class KotlinKeyTests {
 

@@ -1,4 +1,4 @@
-/** Superclasses of beans in another package. */
+/** Superclasses for beans that are declared in another package. */
 @NullMarked
 package io.distributedlock.aop.declaration.elsewhere;
 
