@@ -28,7 +28,7 @@ public final class Locking {
     }
 
     /** A bean whose methods return the locks that they hold. */
-    public abstract static class Witness {
+    public abstract static class LockProbe {
 
         @Autowired
         protected ObjectProvider<LockManager> locks;

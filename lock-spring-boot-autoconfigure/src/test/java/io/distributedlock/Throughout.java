@@ -16,9 +16,9 @@ public final class Throughout {
     public static void check(Duration period, Runnable assertion) {
         long start = System.nanoTime();
         await().atMost(period.plusMinutes(1)).until(() -> {
-            boolean isOver = System.nanoTime() - start >= period.toNanos();
+            boolean hasElapsed = System.nanoTime() - start >= period.toNanos();
             assertion.run();
-            return isOver;
+            return hasElapsed;
         });
     }
 }

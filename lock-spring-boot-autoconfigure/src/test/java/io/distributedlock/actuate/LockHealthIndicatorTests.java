@@ -71,7 +71,7 @@ class LockHealthIndicatorTests {
     }
 
     @Test
-    void silentStoreIsDown() {
+    void unresponsiveStoreIsDown() {
         backend.inject(Operation.CHECK, Fault.NO_ANSWER);
 
         Health health = indicator.health();

@@ -39,7 +39,7 @@ class AdapterTests {
     }
 
     @Test
-    void registryLocksByTheTextOfTheKey() throws Exception {
+    void registryLocksByTheStringFormOfTheKey() throws Exception {
         registry.executeLocked(7L, () -> {
             assertThat(locks.inspect("7").holders()).hasSize(1);
             assertThat(elsewhere(() -> registry.obtain("7").tryLock())).isFalse();
@@ -48,7 +48,7 @@ class AdapterTests {
     }
 
     @Test
-    void registryRejectsAKeyWithSeveralTexts() {
+    void registryRejectsAKeyWithSeveralStringForms() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> registry.obtain(new Object()))
                 .withMessageContaining("The key of the lock is a java.lang.Object, which declares no toString()");

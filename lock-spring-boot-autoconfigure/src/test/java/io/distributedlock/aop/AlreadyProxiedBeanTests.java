@@ -6,7 +6,7 @@ import io.distributedlock.Lease;
 import io.distributedlock.LockManager;
 import io.distributedlock.LockNotAcquiredException;
 import io.distributedlock.Locking;
-import io.distributedlock.Locking.Witness;
+import io.distributedlock.Locking.LockProbe;
 import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.OnContention;
 import java.util.List;
@@ -21,7 +21,7 @@ import org.springframework.context.annotation.Configuration;
 /** Locking of beans that are already proxied when the library adds its advice. */
 class AlreadyProxiedBeanTests {
 
-    static class Orders extends Witness {
+    static class Orders extends LockProbe {
 
         private final String shop = String.valueOf("shop");
 

@@ -36,21 +36,21 @@ class AsyncCallTests {
     }
 
     /** The current call, scope and lease of a thread. */
-    private record Present(
+    private record ThreadState(
             @Nullable AsyncCall call,
             @Nullable LockScope innermost,
             @Nullable Lease lease) {
 
-        static Present of(LockManager locks) {
-            return new Present(
+        static ThreadState of(LockManager locks) {
+            return new ThreadState(
                     AsyncCall.current(), LockScope.innermost(), locks.current().orElse(null));
         }
     }
 
     private record Held(AsyncCall call, LockScope under, Lease lease) {
 
-        Present present() {
-            return new Present(call, under, lease);
+        ThreadState state() {
+            return new ThreadState(call, under, lease);
         }
 
         void end() {
@@ -68,12 +68,12 @@ class AsyncCallTests {
             return new Held(call, call.begin(method, leases), leases.all().get(0));
         }
 
-        Present present() {
-            return Present.of(locks);
+        ThreadState state() {
+            return ThreadState.of(locks);
         }
     }
 
-    private static final Present NOTHING = new Present(null, null, null);
+    private static final ThreadState NOTHING = new ThreadState(null, null, null);
 
     private static void with(Consumer<Fixture> test) {
         Locking.application(Orders.class).run(context -> {
@@ -89,11 +89,11 @@ class AsyncCallTests {
     void callIsCurrentBetweenEnterAndClose() {
         with(at -> {
             Held call = at.call("a");
-            assertThat(at.present()).isEqualTo(NOTHING);
+            assertThat(at.state()).isEqualTo(NOTHING);
             try (AsyncCall.Scope scope = call.call().enter()) {
-                assertThat(at.present()).isEqualTo(call.present());
+                assertThat(at.state()).isEqualTo(call.state());
             }
-            assertThat(at.present()).isEqualTo(NOTHING);
+            assertThat(at.state()).isEqualTo(NOTHING);
             call.end();
         });
     }
@@ -105,24 +105,24 @@ class AsyncCallTests {
             Held b = at.call("b");
             try (AsyncCall.Scope inA = a.call().enter()) {
                 try (AsyncCall.Scope notOfB = b.call().leave()) {
-                    assertThat(at.present()).isEqualTo(a.present());
+                    assertThat(at.state()).isEqualTo(a.state());
                 }
                 try (AsyncCall.Scope inB = b.call().enter()) {
-                    assertThat(at.present()).isEqualTo(b.present());
+                    assertThat(at.state()).isEqualTo(b.state());
                     try (AsyncCall.Scope outOfB = b.call().leave()) {
-                        assertThat(at.present()).isEqualTo(a.present());
+                        assertThat(at.state()).isEqualTo(a.state());
                         try (AsyncCall.Scope inBAgain = b.call().enter()) {
-                            assertThat(at.present()).isEqualTo(b.present());
+                            assertThat(at.state()).isEqualTo(b.state());
                         }
-                        assertThat(at.present()).isEqualTo(a.present());
+                        assertThat(at.state()).isEqualTo(a.state());
                     }
-                    assertThat(at.present()).isEqualTo(b.present());
+                    assertThat(at.state()).isEqualTo(b.state());
                 }
-                assertThat(at.present()).isEqualTo(a.present());
+                assertThat(at.state()).isEqualTo(a.state());
                 try (AsyncCall.Scope outOfA = a.call().leave()) {
-                    assertThat(at.present()).isEqualTo(NOTHING);
+                    assertThat(at.state()).isEqualTo(NOTHING);
                 }
-                assertThat(at.present()).isEqualTo(a.present());
+                assertThat(at.state()).isEqualTo(a.state());
             }
             a.end();
             b.end();
@@ -136,14 +136,14 @@ class AsyncCallTests {
             Held b = at.call("b");
             try (AsyncCall.Scope inA = a.call().enter()) {
                 AsyncCall.setCurrent(b.call());
-                assertThat(at.present()).isEqualTo(b.present());
+                assertThat(at.state()).isEqualTo(b.state());
                 AsyncCall.setCurrent(null);
-                assertThat(at.present()).isEqualTo(NOTHING);
+                assertThat(at.state()).isEqualTo(NOTHING);
                 AsyncCall.setCurrent(a.call());
-                assertThat(at.present()).isEqualTo(a.present());
+                assertThat(at.state()).isEqualTo(a.state());
                 AsyncCall.setCurrent(b.call());
             }
-            assertThat(at.present()).isEqualTo(NOTHING);
+            assertThat(at.state()).isEqualTo(NOTHING);
             a.end();
             b.end();
         });
@@ -156,11 +156,11 @@ class AsyncCallTests {
             Held b = at.call("b");
             AsyncCall.setCurrent(a.call());
             AsyncCall.setCurrent(b.call());
-            assertThat(at.present()).isEqualTo(b.present());
+            assertThat(at.state()).isEqualTo(b.state());
             AsyncCall.setCurrent(a.call());
-            assertThat(at.present()).isEqualTo(a.present());
+            assertThat(at.state()).isEqualTo(a.state());
             AsyncCall.setCurrent(null);
-            assertThat(at.present()).isEqualTo(NOTHING);
+            assertThat(at.state()).isEqualTo(NOTHING);
             a.end();
             b.end();
         });
@@ -174,14 +174,14 @@ class AsyncCallTests {
             CoroutineElement element = new CoroutineElement(call.call());
             AsyncCall.setCurrent(before.call());
             AsyncCall restored = element.updateThreadContext(EmptyCoroutineContext.INSTANCE);
-            assertThat(at.present()).isEqualTo(call.present());
+            assertThat(at.state()).isEqualTo(call.state());
             element.restoreThreadContext(EmptyCoroutineContext.INSTANCE, restored);
-            assertThat(at.present()).isEqualTo(before.present());
+            assertThat(at.state()).isEqualTo(before.state());
             AsyncCall.setCurrent(null);
 
             restored = element.updateThreadContext(EmptyCoroutineContext.INSTANCE);
             element.restoreThreadContext(EmptyCoroutineContext.INSTANCE, restored);
-            assertThat(at.present()).isEqualTo(NOTHING);
+            assertThat(at.state()).isEqualTo(NOTHING);
             call.end();
             before.end();
         });
@@ -196,7 +196,7 @@ class AsyncCallTests {
     }
 
     @Test
-    void callsThatStartEachOtherFormNoEndlessChain() {
+    void callsThatStartEachOtherFormNoUnboundedChain() {
         with(at -> {
             Held last = at.call("a");
             for (int i = 0; i < 100; i++) {
@@ -213,38 +213,38 @@ class AsyncCallTests {
     }
 
     /** Records the current call at each signal. */
-    private static final class Noting extends BaseSubscriber<String> {
+    private static final class RecordingSubscriber extends BaseSubscriber<String> {
 
-        final List<Present> present = new ArrayList<>();
+        final List<ThreadState> state = new ArrayList<>();
         private final LockManager locks;
 
-        Noting(LockManager locks) {
+        RecordingSubscriber(LockManager locks) {
             this.locks = locks;
         }
 
         @Override
         protected void hookOnSubscribe(Subscription subscription) {
-            present.add(Present.of(locks));
+            state.add(ThreadState.of(locks));
         }
 
         @Override
         protected void hookOnNext(String next) {
-            present.add(Present.of(locks));
+            state.add(ThreadState.of(locks));
         }
 
         @Override
         protected void hookOnComplete() {
-            present.add(Present.of(locks));
+            state.add(ThreadState.of(locks));
         }
 
         @Override
         protected void hookOnError(Throwable failure) {
-            present.add(Present.of(locks));
+            state.add(ThreadState.of(locks));
         }
 
         @Override
         protected void hookFinally(SignalType end) {
-            present.add(Present.of(locks));
+            state.add(ThreadState.of(locks));
         }
     }
 
@@ -252,25 +252,25 @@ class AsyncCallTests {
     void callIsCurrentForAStreamAndNotForItsSubscriber() {
         with(at -> {
             Held call = at.call("a");
-            List<Present> above = new ArrayList<>();
+            List<ThreadState> above = new ArrayList<>();
             Flux<String> work = Flux.<String>create(sink -> {
-                above.add(at.present());
+                above.add(at.state());
                 sink.onRequest(count -> {
-                    above.add(at.present());
+                    above.add(at.state());
                     sink.next("a");
                     sink.complete();
                 });
             });
-            Noting subscriber = new Noting(at.locks());
+            RecordingSubscriber subscriber = new RecordingSubscriber(at.locks());
             new CallScopedFlux<>(work, call.call()).subscribe(subscriber);
             subscriber.request(1);
-            assertThat(above).hasSize(2).containsOnly(call.present());
-            assertThat(subscriber.present).hasSize(4).containsOnly(NOTHING);
+            assertThat(above).hasSize(2).containsOnly(call.state());
+            assertThat(subscriber.state).hasSize(4).containsOnly(NOTHING);
 
-            Noting failed = new Noting(at.locks());
+            RecordingSubscriber failed = new RecordingSubscriber(at.locks());
             new CallScopedFlux<>(Flux.<String>error(new IllegalStateException("no stock")), call.call())
                     .subscribe(failed);
-            assertThat(failed.present).hasSize(3).containsOnly(NOTHING);
+            assertThat(failed.state).hasSize(3).containsOnly(NOTHING);
             call.end();
         });
     }

@@ -120,7 +120,7 @@ class AsyncMethodTests {
     static class Inherited {
 
         @DistributedLock("order:1")
-        public CompletableFuture<String> whereabouts() {
+        public CompletableFuture<String> threadName() {
             return CompletableFuture.completedFuture(Thread.currentThread().getName());
         }
     }
@@ -235,10 +235,10 @@ class AsyncMethodTests {
     }
 
     @Test
-    void asyncAnnotationOnASubclassCounts() {
+    void asyncAnnotationOnASubclassApplies() {
         Locking.application(InheritsToOtherThreads.class, OnOtherThreads.class)
                 .run(context -> assertThat(
-                                context.getBean(InheritsToOtherThreads.class).whereabouts())
+                                context.getBean(InheritsToOtherThreads.class).threadName())
                         .succeedsWithin(30, SECONDS)
                         .asString()
                         .startsWith("own-"));

@@ -167,7 +167,7 @@ class CallerContextTests {
     }
 
     @Test
-    void contextIsNotLeftToTheNextCaller() {
+    void contextDoesNotLeakToTheNextCaller() {
         Locking.application(Work.class).withPropertyValues("lock.wait-time=30s").run(application -> {
             Work work = application.getBean(Work.class);
             for (String name : List.of("it", "fr")) {

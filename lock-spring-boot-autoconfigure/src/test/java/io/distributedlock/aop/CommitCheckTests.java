@@ -123,7 +123,7 @@ class CommitCheckTests {
 
         @Transactional
         @DistributedLock(name = "stock")
-        public void giveBackBeforeTheCommit() {
+        public void releaseBeforeTheCommit() {
             write();
             locks.current("stock").orElseThrow().release();
         }
@@ -142,7 +142,7 @@ class CommitCheckTests {
         }
 
         @DistributedLock(name = "stock")
-        public void loseAfterACommitThatWasNotAll() {
+        public void loseAfterAnInnerCommit() {
             new TransactionTemplate(transactions).executeWithoutResult(status -> write());
             Locking.lose("stock", locks);
         }
@@ -278,7 +278,7 @@ class CommitCheckTests {
         run((context, stock) -> assertRolledBack(
                 context,
                 () -> inTransaction(context, () -> {
-                    Lease lease = acquireShortly(context);
+                    Lease lease = acquireWithShortMaxHoldTime(context);
                     write(context);
                     lease.close();
                     awaitLoss(lease);
@@ -288,7 +288,7 @@ class CommitCheckTests {
     @Test
     void lossOfAManualLeaseRollsBack() {
         run((context, stock) -> assertRolledBack(context, () -> {
-            try (Lease lease = acquireShortly(context)) {
+            try (Lease lease = acquireWithShortMaxHoldTime(context)) {
                 inTransaction(context, () -> {
                     write(context);
                     awaitLoss(lease);
@@ -297,7 +297,7 @@ class CommitCheckTests {
         }));
     }
 
-    private static Lease acquireShortly(AssertableApplicationContext context) {
+    private static Lease acquireWithShortMaxHoldTime(AssertableApplicationContext context) {
         return context.getBean(LockManager.class)
                 .acquire(LockRequest.of("stock").maxHoldTime(Duration.ofMillis(100)));
     }
@@ -341,7 +341,7 @@ class CommitCheckTests {
     void heldOrReleasedLeaseCommits() {
         run((context, stock) -> {
             stock.hold();
-            stock.giveBackBeforeTheCommit();
+            stock.releaseBeforeTheCommit();
             assertThat(sold(context)).isEqualTo(2);
         });
     }
@@ -360,7 +360,7 @@ class CommitCheckTests {
     void lossAfterACommitInsideTheMethodIsThrown() {
         run((context, stock) -> {
             assertThatExceptionOfType(LockLostException.class)
-                    .isThrownBy(stock::loseAfterACommitThatWasNotAll)
+                    .isThrownBy(stock::loseAfterAnInnerCommit)
                     .withMessageContaining("had completed by then");
             assertThat(sold(context)).isOne();
             assertThat(context.getBean(Losses.class).afterCommit).isEmpty();

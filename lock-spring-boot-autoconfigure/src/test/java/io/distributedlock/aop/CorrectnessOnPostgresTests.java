@@ -134,7 +134,7 @@ class CorrectnessOnPostgresTests {
         return new FencingToken("later", 0, number, "later");
     }
 
-    private static void awaitOneThatWaits(AssertableApplicationContext context) {
+    private static void awaitBlockedTransaction(AssertableApplicationContext context) {
         await().atMost(Duration.ofSeconds(10))
                 .until(() -> context.getBean(JdbcTemplate.class)
                                 .queryForObject(
@@ -187,7 +187,7 @@ class CorrectnessOnPostgresTests {
                     .execute(status -> {
                         fence.enter("shop:a", later(1));
                         CompletableFuture<Void> call = CompletableFuture.runAsync(stock::moveFromBToA);
-                        awaitOneThatWaits(context);
+                        awaitBlockedTransaction(context);
                         fence.enter("shop:b", later(1));
                         return call;
                     });
@@ -205,7 +205,7 @@ class CorrectnessOnPostgresTests {
                     .execute(status -> {
                         fence.enter("shop:stock", later(LAST));
                         CompletableFuture<Void> call = CompletableFuture.runAsync(stock::sellSerializable);
-                        awaitOneThatWaits(context);
+                        awaitBlockedTransaction(context);
                         return call;
                     });
             assertThatThrownBy(seller::join).hasCauseInstanceOf(PessimisticLockingFailureException.class);

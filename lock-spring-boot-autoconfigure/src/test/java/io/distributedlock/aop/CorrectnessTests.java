@@ -129,7 +129,7 @@ class CorrectnessTests {
         }
 
         @DistributedLock(name = "stock", guarantee = Guarantee.CORRECTNESS, fencing = Fencing.MANUAL)
-        public String fenceByHand() {
+        public String fenceManually() {
             fence.enter("my-stock", locks.current("stock").orElseThrow());
             return "taken";
         }
@@ -344,7 +344,7 @@ class CorrectnessTests {
     @Test
     void manualFencingFailsIfTheMethodEntersNoFence() {
         run((context, stock) -> {
-            assertThat(stock.fenceByHand()).isEqualTo("taken");
+            assertThat(stock.fenceManually()).isEqualTo("taken");
             assertThatIllegalStateException()
                     .isThrownBy(stock::forgetTheFence)
                     .withMessageContaining("has entered no fence with its lease of lock 'stock'");
@@ -352,7 +352,7 @@ class CorrectnessTests {
             context.getBean(JdbcTemplate.class)
                     .update("update lock_fence set token = 9007199254740991, holder = 'later' where resource ="
                             + " 'my-stock'");
-            assertThatExceptionOfType(StaleTokenException.class).isThrownBy(stock::fenceByHand);
+            assertThatExceptionOfType(StaleTokenException.class).isThrownBy(stock::fenceManually);
         });
     }
 }

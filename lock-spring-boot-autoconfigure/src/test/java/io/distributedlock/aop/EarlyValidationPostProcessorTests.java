@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.distributedlock.Lease;
 import io.distributedlock.LockManager;
 import io.distributedlock.Locking;
-import io.distributedlock.Locking.Witness;
+import io.distributedlock.Locking.LockProbe;
 import io.distributedlock.annotation.DistributedLock;
 import jakarta.validation.ConstraintViolationException;
 import jakarta.validation.constraints.NotEmpty;
@@ -31,7 +31,7 @@ import org.springframework.validation.annotation.Validated;
 class EarlyValidationPostProcessorTests {
 
     @Validated
-    static class Orders extends Witness {
+    static class Orders extends LockProbe {
 
         private int ended = TransactionSynchronization.STATUS_UNKNOWN;
 

@@ -43,7 +43,7 @@ class FailedJobTests {
 
         private void failTwice() {
             if (++runs < 3) {
-                throw new IllegalStateException("the mail server is away");
+                throw new IllegalStateException("the mail server is unavailable");
             }
         }
 
@@ -97,7 +97,7 @@ class FailedJobTests {
     }
 
     @Test
-    void jobIsRetriedByHand() {
+    void jobIsRetriedManually() {
         run((jobs, locks) -> {
             assertThatIllegalStateException().isThrownBy(jobs::once);
             assertThatIllegalStateException().isThrownBy(jobs::once);

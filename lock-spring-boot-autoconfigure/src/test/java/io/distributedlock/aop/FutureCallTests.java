@@ -69,7 +69,7 @@ class FutureCallTests {
         }
 
         @DistributedLock(value = "order:1", waitTime = "1h")
-        public CompletionStage<String> patient() {
+        public CompletionStage<String> longWait() {
             return begin();
         }
 
@@ -89,7 +89,7 @@ class FutureCallTests {
         }
 
         @DistributedLock(value = "order:1", onContention = OnContention.FALLBACK, fallback = "busy")
-        public CompletableFuture<String> falling() {
+        public CompletableFuture<String> withFallback() {
             return begin();
         }
 
@@ -108,7 +108,7 @@ class FutureCallTests {
         }
 
         @DistributedLock(value = "order:1", onLoss = OnLoss.IGNORE)
-        public CompletableFuture<String> careless() {
+        public CompletableFuture<String> ignoringLoss() {
             return begin();
         }
 
@@ -161,7 +161,7 @@ class FutureCallTests {
     void callReturnsBeforeTheLockIsGranted() {
         with(at -> {
             Lease other = Locking.anotherHolderOf("order:1", at.locks());
-            CompletionStage<String> result = at.orders().patient();
+            CompletionStage<String> result = at.orders().longWait();
             assertThat(at.orders().calls()).isZero();
             at.orders().work().complete("shipped");
             other.close();
@@ -196,7 +196,7 @@ class FutureCallTests {
                     .withThrowableThat()
                     .withCauseInstanceOf(LockNotAcquiredException.class);
             assertThat(at.orders().skipping()).succeedsWithin(30, SECONDS).isNull();
-            assertThat(at.orders().falling()).succeedsWithin(30, SECONDS).isEqualTo("busy: order:1");
+            assertThat(at.orders().withFallback()).succeedsWithin(30, SECONDS).isEqualTo("busy: order:1");
             assertThat(at.orders().calls()).isZero();
             other.close();
         });
@@ -206,7 +206,7 @@ class FutureCallTests {
     void cancelledFutureWithdrawsItsRequest() {
         with(at -> {
             Lease other = Locking.anotherHolderOf("order:1", at.locks());
-            CompletableFuture<String> result = at.orders().patient().toCompletableFuture();
+            CompletableFuture<String> result = at.orders().longWait().toCompletableFuture();
             assertThat(at.locks().waiting()).containsKey("order:1");
             result.cancel(true);
             assertThat(at.locks().waiting()).isEmpty();
@@ -220,7 +220,7 @@ class FutureCallTests {
     void timedOutFutureWithdrawsItsRequest() {
         with(at -> {
             Lease other = Locking.anotherHolderOf("order:1", at.locks());
-            assertThat(at.orders().patient().toCompletableFuture().orTimeout(50, TimeUnit.MILLISECONDS))
+            assertThat(at.orders().longWait().toCompletableFuture().orTimeout(50, TimeUnit.MILLISECONDS))
                     .failsWithin(30, SECONDS)
                     .withThrowableThat()
                     .withCauseInstanceOf(TimeoutException.class);
@@ -320,7 +320,7 @@ class FutureCallTests {
     @Test
     void ignoredLossDoesNotFailTheFuture() {
         with(at -> {
-            CompletableFuture<String> result = at.orders().careless();
+            CompletableFuture<String> result = at.orders().ignoringLoss();
             await().until(() -> at.orders().calls() == 1);
             Locking.lose("order:1", at.locks());
             at.orders().work().complete("shipped");

@@ -56,7 +56,7 @@ class FutureCallThreadTests {
         }
 
         @DistributedLock("order:1")
-        public CompletableFuture<String> whereabouts() {
+        public CompletableFuture<String> describeThread() {
             boolean inTransaction = TransactionSynchronizationManager.isActualTransactionActive();
             return CompletableFuture.completedFuture(
                     Thread.currentThread().getName() + (inTransaction ? " in a transaction" : ""));
@@ -136,7 +136,7 @@ class FutureCallThreadTests {
             TransactionTemplate around = new TransactionTemplate(new NoTransactions());
             for (int i = 0; i < 200; i++) {
                 assertThat(around.<String>execute(
-                                status -> at.orders().whereabouts().join()))
+                                status -> at.orders().describeThread().join()))
                         .matches("lock-call-\\d+");
             }
         });

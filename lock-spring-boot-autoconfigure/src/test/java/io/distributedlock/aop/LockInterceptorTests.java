@@ -13,7 +13,7 @@ import io.distributedlock.LockLostException;
 import io.distributedlock.LockManager;
 import io.distributedlock.LockNotAcquiredException;
 import io.distributedlock.Locking;
-import io.distributedlock.Locking.Witness;
+import io.distributedlock.Locking.LockProbe;
 import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.OnContention;
 import io.distributedlock.annotation.OnLoss;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 class LockInterceptorTests {
 
-    static class Contended extends Witness {
+    static class Contended extends LockProbe {
 
         private final List<String> runs = new ArrayList<>();
 
@@ -65,7 +65,7 @@ class LockInterceptorTests {
         }
 
         @DistributedLock(name = "a", onContention = OnContention.FALLBACK, fallback = "instead")
-        public String falling(int id) {
+        public String withFallback(int id) {
             return "ran";
         }
 
@@ -75,7 +75,7 @@ class LockInterceptorTests {
         }
 
         @DistributedLock(name = "a", onContention = OnContention.FALLBACK, fallback = "lockedInstead")
-        public List<String> fallingFurther() {
+        public List<String> withLockedFallback() {
             return held();
         }
 
@@ -107,15 +107,15 @@ class LockInterceptorTests {
                 assertThat(bean.skippingOptional()).isEmpty();
                 assertThat(bean.skippingInt()).isEmpty();
                 bean.skippingVoid();
-                assertThat(bean.falling(7)).isEqualTo("instead of 7: a");
-                assertThat(bean.fallingFurther()).containsExactly("a", "b");
+                assertThat(bean.withFallback(7)).isEqualTo("instead of 7: a");
+                assertThat(bean.withLockedFallback()).containsExactly("a", "b");
                 assertThatExceptionOfType(LockNotAcquiredException.class).isThrownBy(bean::oneOfTwo);
                 assertThat(locks.held()).extracting(LeaseInfo::name).containsExactly("a");
             }
             assertThat(bean.runs()).isEmpty();
             assertThat(bean.throwing()).isEqualTo("ran");
             assertThat(bean.skippingOptional()).contains("ran");
-            assertThat(bean.falling(7)).isEqualTo("ran");
+            assertThat(bean.withFallback(7)).isEqualTo("ran");
             assertThat(locks.held()).isEmpty();
         });
     }
@@ -131,7 +131,7 @@ class LockInterceptorTests {
         });
     }
 
-    static class Keys extends Witness {
+    static class Keys extends LockProbe {
 
         @DistributedLock("cart:#{#cart['id']}")
         public List<String> changing(Map<String, Object> cart) {
@@ -211,7 +211,7 @@ class LockInterceptorTests {
         });
     }
 
-    static class Losing extends Witness {
+    static class Losing extends LockProbe {
 
         @DistributedLock(name = "a")
         public String losing(boolean fail) {

@@ -28,7 +28,7 @@ import org.springframework.boot.test.context.assertj.AssertableApplicationContex
 @Execution(ExecutionMode.CONCURRENT)
 class LossInterruptTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     static class Work {
 
@@ -37,12 +37,12 @@ class LossInterruptTests {
 
         @DistributedLock(name = "work", maxHoldTime = "100ms", onLoss = OnLoss.INTERRUPT)
         public void wait_() throws InterruptedException {
-            new CountDownLatch(1).await(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            new CountDownLatch(1).await(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             throw new AssertionError("was not interrupted");
         }
 
         @DistributedLock(name = "work", maxHoldTime = "100ms", onLoss = OnLoss.INTERRUPT)
-        public void waitDeafly() {
+        public void waitAndSwallowInterrupt() {
             try {
                 wait_();
             } catch (InterruptedException swallowed) {
@@ -52,7 +52,7 @@ class LossInterruptTests {
 
         @DistributedLock(name = "work", maxHoldTime = "100ms", onLoss = OnLoss.INTERRUPT)
         public void computeUntilInterrupted() {
-            await().atMost(PATIENCE).pollInSameThread().pollDelay(Duration.ZERO).until(() -> isFlagged());
+            await().atMost(TIMEOUT).pollInSameThread().pollDelay(Duration.ZERO).until(() -> isFlagged());
         }
 
         private static boolean isFlagged() {
@@ -105,7 +105,7 @@ class LossInterruptTests {
     @Test
     void methodThatSwallowsTheInterruptThrowsAtItsEnd() {
         run((context, work) ->
-                assertThatExceptionOfType(LockLostException.class).isThrownBy(work::waitDeafly));
+                assertThatExceptionOfType(LockLostException.class).isThrownBy(work::waitAndSwallowInterrupt));
     }
 
     @Test
@@ -124,7 +124,7 @@ class LossInterruptTests {
     }
 
     @Test
-    void interruptFromElsewhereIsPassedOn() {
+    void interruptFromElsewhereIsPropagated() {
         run((context, work) ->
                 assertThatExceptionOfType(InterruptedException.class).isThrownBy(work::beInterruptedByOthers));
     }
@@ -135,10 +135,10 @@ class LossInterruptTests {
             LockManager locks = context.getBean(LockManager.class);
             try (Lease outer = locks.acquire(LockRequest.of("work"))) {
                 work.doNothing();
-                CountDownLatch heard = new CountDownLatch(1);
-                outer.lost().thenRun(heard::countDown);
+                CountDownLatch notified = new CountDownLatch(1);
+                outer.lost().thenRun(notified::countDown);
                 Locking.lose("work", locks);
-                await().atMost(PATIENCE).until(() -> heard.getCount() == 0);
+                await().atMost(TIMEOUT).until(() -> notified.getCount() == 0);
             }
         });
     }

@@ -158,7 +158,7 @@ class ManualFencingTests {
     }
 
     @Test
-    void fenceOutsideANestedTransactionThatRolledBackStands() {
+    void fenceOutsideANestedTransactionThatRolledBackStillCounts() {
         run((stock, jdbc) -> {
             stock.enterBeforeNestedThatFails();
             assertThat(sold(jdbc)).hasSize(1);

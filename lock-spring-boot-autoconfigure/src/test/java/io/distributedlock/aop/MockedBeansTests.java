@@ -10,7 +10,7 @@ import static org.mockito.Mockito.verify;
 
 import io.distributedlock.Lease;
 import io.distributedlock.LockManager;
-import io.distributedlock.Locking.Witness;
+import io.distributedlock.Locking.LockProbe;
 import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.Guarantee;
 import io.distributedlock.autoconfigure.FencingJdbcAutoConfiguration;
@@ -62,7 +62,7 @@ class MockedBeansTests {
         }
     }
 
-    static class Other extends Witness {
+    static class Other extends LockProbe {
         @DistributedLock("b")
         public List<String> run() {
             return held();

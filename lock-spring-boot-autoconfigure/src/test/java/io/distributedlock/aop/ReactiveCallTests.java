@@ -92,7 +92,7 @@ class ReactiveCallTests {
         }
 
         @DistributedLock(value = "order:1", waitTime = "1h")
-        public Mono<String> patient() {
+        public Mono<String> longWait() {
             called();
             return Mono.just("shipped");
         }
@@ -120,7 +120,7 @@ class ReactiveCallTests {
         }
 
         @DistributedLock(value = "order:1", onContention = OnContention.FALLBACK, fallback = "busy")
-        public Mono<String> falling() {
+        public Mono<String> withFallback() {
             return Mono.just("ran");
         }
 
@@ -148,7 +148,7 @@ class ReactiveCallTests {
         }
 
         @DistributedLock(value = "order:1", onLoss = OnLoss.IGNORE)
-        public Flux<String> careless() {
+        public Flux<String> ignoringLoss() {
             called();
             return many.asFlux();
         }
@@ -272,7 +272,7 @@ class ReactiveCallTests {
                     .expectError(LockNotAcquiredException.class)
                     .verify(SOON);
             StepVerifier.create(at.orders().skipping()).expectComplete().verify(SOON);
-            StepVerifier.create(at.orders().falling())
+            StepVerifier.create(at.orders().withFallback())
                     .expectNext("busy: order:1")
                     .expectComplete()
                     .verify(SOON);
@@ -284,7 +284,7 @@ class ReactiveCallTests {
     void subscriberThatCancelsBeforeTheGrantWithdrawsItsRequest() {
         with(at -> {
             Lease other = Locking.anotherHolderOf("order:1", at.locks());
-            Disposable subscriber = at.orders().patient().subscribe();
+            Disposable subscriber = at.orders().longWait().subscribe();
             assertThat(at.locks().waiting()).containsKey("order:1");
             subscriber.dispose();
             assertThat(at.locks().waiting()).isEmpty();
@@ -381,7 +381,7 @@ class ReactiveCallTests {
     }
 
     @Test
-    void fluxPassesOnNoElementAfterALoss() {
+    void fluxEmitsNoElementAfterALoss() {
         with(at -> StepVerifier.create(at.orders().cancellableEvents())
                 .then(() -> at.awaitCalls(1))
                 .then(() -> at.orders().many().tryEmitNext("a"))
@@ -409,7 +409,7 @@ class ReactiveCallTests {
 
     @Test
     void ignoredLossDoesNotFailTheStream() {
-        with(at -> StepVerifier.create(at.orders().careless())
+        with(at -> StepVerifier.create(at.orders().ignoringLoss())
                 .then(() -> at.awaitCalls(1))
                 .then(at::lose)
                 .then(() -> at.orders().many().tryEmitNext("b"))
@@ -446,7 +446,7 @@ class ReactiveCallTests {
         with(at -> {
             Lease other = Locking.anotherHolderOf("order:1", at.locks());
             Flux.range(0, 200)
-                    .flatMap(i -> at.orders().patient().subscribeOn(Schedulers.parallel()), 200)
+                    .flatMap(i -> at.orders().longWait().subscribeOn(Schedulers.parallel()), 200)
                     .subscribe();
             await().untilAsserted(() -> assertThat(at.locks().waiting()).containsEntry("order:1", 200));
             other.close();

@@ -14,7 +14,7 @@ class ReleaseAfterCompletionTests {
 
     /** Spring invokes the callbacks this way if an application server began the transaction. */
     @Test
-    void transactionMayEndWhereItTakesNoMoreCallbacks() {
+    void lockIsReleasedIfTheTransactionAcceptsNoMoreCallbacks() {
         try (LockEngine locks = LockEngine.builder(new InMemoryLockBackend()).build()) {
             List<TransactionSynchronization> callbacks =
                     List.of(new ReleaseAfterCompletion(List.of(locks.acquire(LockRequest.of("order"))), false));

@@ -68,7 +68,7 @@ class RetryPostProcessorTests {
         private void failTwice() {
             tokens.add(locks.current("mail").orElseThrow().fencingToken());
             if (tokens.size() < 3) {
-                throw new IllegalStateException("the mail server is away");
+                throw new IllegalStateException("the mail server is unavailable");
             }
         }
 
@@ -93,16 +93,16 @@ class RetryPostProcessorTests {
 
     static class SlowMails {
 
-        private final CompletableFuture<String> answer = new CompletableFuture<>();
+        private final CompletableFuture<String> reply = new CompletableFuture<>();
 
-        public CompletableFuture<String> answer() {
-            return answer;
+        public CompletableFuture<String> reply() {
+            return reply;
         }
 
         @DistributedLock("mail")
         @TimeLimiter(name = "mail")
         public CompletableFuture<String> send() {
-            return answer;
+            return reply;
         }
     }
 
@@ -198,17 +198,17 @@ class RetryPostProcessorTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"Spring Retry", "Resilience4j"})
-    void callThatDidNotGetTheLockIsRepeated(String library) {
+    void callThatDidNotGetTheLockIsRetried(String library) {
         run((mails, beans) -> {
             beans.getBean(Contention.class).begin(beans.getBean(LockManager.class));
-            assertThatThrownBy(() -> sender(library).accept(mails)).hasMessageContaining("the mail server is away");
+            assertThatThrownBy(() -> sender(library).accept(mails)).hasMessageContaining("the mail server is unavailable");
             assertThat(mails.tokens()).hasSize(2);
         });
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"Spring Retry", "Resilience4j"})
-    void orderOfTheApplicationCounts(String library) {
+    void configuredAdvisorOrderTakesPrecedence(String library) {
         run(
                 (mails, beans) -> {
                     sender(library).accept(mails);
@@ -221,13 +221,13 @@ class RetryPostProcessorTests {
 
     /** The work continues after its caller has timed out. */
     @Test
-    void timeLimitDoesNotEndTheLock() {
+    void timeLimitDoesNotReleaseTheLock() {
         run((unused, beans) -> {
             SlowMails mails = beans.getBean(SlowMails.class);
             LockManager locks = beans.getBean(LockManager.class);
             assertThatThrownBy(() -> mails.send().join()).hasCauseInstanceOf(TimeoutException.class);
             assertThat(Locking.isFree("mail", locks)).isFalse();
-            mails.answer().complete("sent");
+            mails.reply().complete("sent");
             await().until(() -> Locking.isFree("mail", locks));
         });
     }

@@ -10,7 +10,7 @@ import io.distributedlock.LockManager;
 import io.distributedlock.LockNotAcquiredException;
 import io.distributedlock.LockRequest;
 import io.distributedlock.Locking;
-import io.distributedlock.Locking.Witness;
+import io.distributedlock.Locking.LockProbe;
 import io.distributedlock.annotation.DistributedLock;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +43,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Isolated
 class SurroundingTransactionTests {
 
-    static class Orders extends Witness {
+    static class Orders extends LockProbe {
 
         @Autowired
         JdbcTemplate jdbc;
@@ -149,7 +149,7 @@ class SurroundingTransactionTests {
                 assertThat(orders.write()).containsExactly("order");
             });
             assertThat(heldAfterCommit)
-                    .as("locks while others hear of the completion")
+                    .as("locks held during the completion callbacks")
                     .containsExactly("order");
             assertThat(held(context)).isEmpty();
             inTransaction(context, orders::write);

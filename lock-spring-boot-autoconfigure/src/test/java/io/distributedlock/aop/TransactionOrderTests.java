@@ -9,7 +9,7 @@ import io.distributedlock.LockListener;
 import io.distributedlock.LockLostException;
 import io.distributedlock.LockManager;
 import io.distributedlock.Locking;
-import io.distributedlock.Locking.Witness;
+import io.distributedlock.Locking.LockProbe;
 import io.distributedlock.ReleaseOutcome;
 import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.engine.LockEngine;
@@ -45,7 +45,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Isolated
 class TransactionOrderTests {
 
-    static class Orders extends Witness {
+    static class Orders extends LockProbe {
 
         @DistributedLock({"one", "two"})
         public List<String> writeUnderTwo() {
@@ -150,7 +150,7 @@ class TransactionOrderTests {
         });
     }
 
-    static class Losing extends Witness {
+    static class Losing extends LockProbe {
 
         @DistributedLock(name = "a")
         public void losing(boolean fail) {

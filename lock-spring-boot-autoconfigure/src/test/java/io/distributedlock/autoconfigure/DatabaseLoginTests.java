@@ -200,7 +200,7 @@ class DatabaseLoginTests {
     }
 
     @Test
-    void credentialsProviderIsAskedOncePerConnection() throws SQLException {
+    void credentialsProviderIsCalledOncePerConnection() throws SQLException {
         HikariDataSource pool = new HikariDataSource();
         pool.setCredentialsProvider(this::issue);
 
@@ -208,7 +208,7 @@ class DatabaseLoginTests {
     }
 
     @Test
-    void overriddenCredentialsAreAskedOncePerConnection() throws SQLException {
+    void overriddenCredentialsAreFetchedOncePerConnection() throws SQLException {
         HikariDataSource pool = new HikariDataSource() {
             @Override
             public Credentials getCredentials() {
@@ -220,7 +220,7 @@ class DatabaseLoginTests {
     }
 
     @Test
-    void overriddenPasswordCountsInTheLegacyModeOfHikari() throws SQLException {
+    void overriddenPasswordIsUsedInTheLegacyModeOfHikari() throws SQLException {
         HikariDataSource pool = new HikariDataSource() {
             @Override
             public String getPassword() {

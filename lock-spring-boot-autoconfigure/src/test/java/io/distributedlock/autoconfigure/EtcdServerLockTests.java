@@ -71,15 +71,15 @@ class EtcdServerLockTests {
     @Test
     void certificatesComeFromAnSslBundle(@TempDir Path directory) throws Exception {
         Path store = directory.resolve("localhost.p12");
-        try (TlsEntrance entrance = new TlsEntrance(etcd.urls().get(0), store)) {
+        try (TlsProxy proxy = new TlsProxy(etcd.urls().get(0), store)) {
             ApplicationContextRunner encrypted = application
                     .withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class))
-                    .withPropertyValues("lock.etcd.endpoints=" + entrance.url(), "lock.wait-time=10s");
+                    .withPropertyValues("lock.etcd.endpoints=" + proxy.url(), "lock.wait-time=10s");
             encrypted
                     .withPropertyValues(
                             "lock.etcd.ssl.bundle=etcd",
                             "spring.ssl.bundle.jks.etcd.truststore.location=file:" + store,
-                            "spring.ssl.bundle.jks.etcd.truststore.password=" + TlsEntrance.PASSWORD)
+                            "spring.ssl.bundle.jks.etcd.truststore.password=" + TlsProxy.PASSWORD)
                     .run(EtcdServerLockTests::locks);
             encrypted.run(
                     context -> assertThatThrownBy(() -> locks(context)).hasStackTraceContaining("certification path"));

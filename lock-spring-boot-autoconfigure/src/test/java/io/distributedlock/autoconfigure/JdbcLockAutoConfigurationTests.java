@@ -303,7 +303,7 @@ class JdbcLockAutoConfigurationTests {
 
     /** The error for several clients tells users to mark one, which may be a pool that the application also uses. */
     @Test
-    void markedPoolOfTheApplicationMayBeUsedUp() {
+    void markedPoolOfTheApplicationMayBeExhausted() {
         withoutDatabase.withUserConfiguration(TwoPools.class).run(context -> {
             try (Connection all = context.getBean("customers", DataSource.class).getConnection()) {
                 assertThat(all.isValid(1)).isTrue();

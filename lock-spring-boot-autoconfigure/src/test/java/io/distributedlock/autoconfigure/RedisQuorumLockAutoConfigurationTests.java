@@ -58,7 +58,7 @@ class RedisQuorumLockAutoConfigurationTests {
                 "redis://a,redis://b,redis-sentinel://c#main | without Sentinels",
                 "redis://a,redis://b,redis://:sec#ret@c | lock.redis.quorum.urls is not a Redis URI"
             })
-    void serversThatAreNoQuorumFailAtStartup(String urls, String problem) {
+    void serversThatCannotFormAQuorumFailAtStartup(String urls, String problem) {
         application
                 .withPropertyValues("lock.redis.quorum.urls=" + (urls == null ? "" : urls))
                 .run(context -> {

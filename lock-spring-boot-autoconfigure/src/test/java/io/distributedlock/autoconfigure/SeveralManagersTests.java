@@ -21,7 +21,7 @@ import org.springframework.context.annotation.ScopedProxyMode;
 
 class SeveralManagersTests {
 
-    static class Service extends Locking.Witness {
+    static class Service extends Locking.LockProbe {
         @DistributedLock("a")
         public void run() {}
     }

@@ -56,7 +56,7 @@ class TableInitializerTests {
     }
 
     @Test
-    void databaseThatEachConnectionHasForItselfIsRefused() {
+    void connectionPrivateDatabaseIsRefused() {
         application
                 .withPropertyValues("spring.datasource.url=jdbc:h2:mem:")
                 .run(context -> assertThat(context)
@@ -93,7 +93,7 @@ class TableInitializerTests {
 
     @Test
     @Tag("timing")
-    void wrongPasswordIsNotTakenForAMissingRight() {
+    void wrongPasswordIsNotMistakenForAMissingPrivilege() {
         new JdbcTemplate(administrator).execute("create user shop password 'shop'");
 
         application

@@ -79,10 +79,10 @@ class UnreachableStoreHealthTests {
         "mongodb, spring.mongodb.uri, mongodb://"
     })
     void healthNamesTheSettingOfAnUnresponsiveServer(String backend, String key, String scheme) throws IOException {
-        try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket unresponsive = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             contextRunner
                     .withPropertyValues(
-                            "lock.backend=" + backend, key + "=" + scheme + "127.0.0.1:" + silent.getLocalPort())
+                            "lock.backend=" + backend, key + "=" + scheme + "127.0.0.1:" + unresponsive.getLocalPort())
                     .run(context -> assertThat(context.getBean("lockHealthContributor", HealthIndicator.class)
                                     .health()
                                     .getDetails()

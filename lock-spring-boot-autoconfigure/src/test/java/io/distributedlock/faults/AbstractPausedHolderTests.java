@@ -24,7 +24,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 @Tag("faults")
 abstract class AbstractPausedHolderTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int COUNTERS = FencedProcess.COUNTERS;
 
     /** The number of pauses. Each affects ten holders at once. */
@@ -139,13 +139,13 @@ abstract class AbstractPausedHolderTests {
 
     private static void awaitAll(ChildJvm child, String word, int times, Runnable invariant) {
         try {
-            Awaitility.await().atMost(PATIENCE).until(() -> {
+            Awaitility.await().atMost(TIMEOUT).until(() -> {
                 invariant.run();
                 return count(child, word) >= times;
             });
         } catch (ConditionTimeoutException e) {
             throw new ConditionTimeoutException(
-                    "Awaited %d times %s, but heard: %s".formatted(times, word, String.join("\n", child.lines())), e);
+                    "Expected %d times %s, but got: %s".formatted(times, word, String.join("\n", child.lines())), e);
         }
     }
 

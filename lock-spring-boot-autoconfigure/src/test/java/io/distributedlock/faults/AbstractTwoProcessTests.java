@@ -24,7 +24,7 @@ abstract class AbstractTwoProcessTests {
     /** The allowance on upper time limits for a busy machine. */
     private static final Duration SLACK = Duration.ofSeconds(10);
 
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     private ChildJvm first;
     private ChildJvm second;
@@ -56,25 +56,25 @@ abstract class AbstractTwoProcessTests {
     }
 
     @Test
-    void killedHolderIsFollowedWithinTheLease() {
-        Said held = take(first);
+    void killedHolderIsReplacedWithinTheLease() {
+        Event held = take(first);
         second.say("lock");
-        Said killed = now();
+        Event killed = now();
         first.send(Signal.KILL);
-        Said next = await(second, "HELD");
+        Event next = await(second, "HELD");
         assertThat(next.after(killed)).isLessThan(LEASE.plus(SLACK));
         assertThat(next.token()).isGreaterThan(held.token());
     }
 
     @Test
-    void killedHolderIsFollowedAfterTheLockDelay() throws IOException {
+    void killedHolderIsReplacedAfterTheLockDelay() throws IOException {
         Duration delay = LEASE.multipliedBy(2);
         try (ChildJvm delaying = start(delay)) {
-            Said held = take(delaying);
+            Event held = take(delaying);
             second.say("lock");
-            Said killed = now();
+            Event killed = now();
             delaying.send(Signal.KILL);
-            Said next = await(second, "HELD");
+            Event next = await(second, "HELD");
             assertThat(next.after(killed)).isBetween(delay, delay.plus(LEASE).plus(SLACK));
             assertThat(next.token()).isGreaterThan(held.token());
         }
@@ -83,54 +83,54 @@ abstract class AbstractTwoProcessTests {
     @Test
     void pausedHolderWithLockDelayLearnsOfItsLossBeforeTheNextHolder() throws IOException {
         try (ChildJvm delaying = start(LEASE.multipliedBy(2))) {
-            Said held = take(delaying);
+            Event held = take(delaying);
             second.say("lock");
-            Said paused = now();
+            Event paused = now();
             delaying.send(Signal.STOP);
             Throughout.check(
                     LEASE.plusSeconds(1),
                     () -> assertThat(hasHeld(second)).as("a second holder").isFalse());
             delaying.send(Signal.CONT);
-            Said over = await(delaying, "OVER");
-            Said next = await(second, "HELD");
-            assertThat(next.after(over)).isPositive();
+            Event ended = await(delaying, "OVER");
+            Event next = await(second, "HELD");
+            assertThat(next.after(ended)).isPositive();
             assertThat(next.after(paused)).isGreaterThanOrEqualTo(LEASE.multipliedBy(2));
             assertThat(next.token()).isGreaterThan(held.token());
         }
     }
 
     @Test
-    void killedProcessWithHandOffsIsFollowedWithAGreaterToken() {
+    void successorOfAKilledProcessWithHandOffsHasAGreaterToken() {
         first.say("chain");
         for (int i = 0; i < 100; i++) {
             await(first, "PASSED");
         }
-        Said killed = now();
+        Event killed = now();
         first.send(Signal.KILL);
-        Said next = take(second);
+        Event next = take(second);
         assertThat(next.after(killed)).isLessThan(LEASE.plus(SLACK));
         assertThat(first.lines())
                 .filteredOn(line -> line.startsWith("PASSED"))
-                .allSatisfy(line -> assertThat(Said.parse(line).token()).isLessThan(next.token()));
+                .allSatisfy(line -> assertThat(Event.parse(line).token()).isLessThan(next.token()));
     }
 
     @Test
     void lockGrantedToAKilledWaiterExpires() {
-        Said held = take(first);
+        Event held = take(first);
         second.say("lock");
         awaitWaiters(1);
         first.say("finish");
         await(first, "RELEASED");
-        Said killed = now();
+        Event killed = now();
         second.send(Signal.KILL);
-        Said next = take(first);
+        Event next = take(first);
         assertThat(next.after(killed)).isLessThan(LEASE.plus(SLACK));
         assertThat(next.token()).isGreaterThan(held.token());
     }
 
     @Test
     void killedWaiterDoesNotBlockTheQueue() throws IOException {
-        Said held = take(first);
+        Event held = take(first);
         second.say("lock");
         awaitWaiters(1);
         try (ChildJvm third = start(Duration.ZERO)) {
@@ -141,8 +141,8 @@ abstract class AbstractTwoProcessTests {
                     LEASE.plusSeconds(1),
                     () -> assertThat(hasHeld(third)).as("a second holder").isFalse());
             first.say("finish");
-            Said released = await(first, "RELEASED");
-            Said next = await(third, "HELD");
+            Event released = await(first, "RELEASED");
+            Event next = await(third, "HELD");
             assertThat(next.after(released)).isLessThan(LEASE);
             assertThat(next.token()).isGreaterThan(held.token());
         }
@@ -150,14 +150,14 @@ abstract class AbstractTwoProcessTests {
 
     @Test
     void pausedHolderLearnsOfItsLoss() {
-        Said held = take(first);
+        Event held = take(first);
         second.say("lock");
         first.send(Signal.STOP);
-        Said next = await(second, "HELD");
+        Event next = await(second, "HELD");
         assertThat(next.token()).isGreaterThan(held.token());
         first.say("finish");
         first.send(Signal.CONT);
-        Said lost = awaitLoss(first);
+        Event lost = awaitLoss(first);
         assertThat(lost.token()).isEqualTo(held.token());
         second.say("finish");
         await(second, "RELEASED");
@@ -180,66 +180,66 @@ abstract class AbstractTwoProcessTests {
             }
         });
         first.say("finish");
-        Said released = await(first, "RELEASED");
+        Event released = await(first, "RELEASED");
         assertThat(await(second, "HELD").after(released)).isLessThan(LEASE.plus(SLACK));
     }
 
     @Test
     void outageBeyondTheDeadlineLosesTheLockBeforeTheNextHolder() throws Exception {
-        Said held = take(first);
+        Event held = take(first);
         second.say("lock");
         stopServer();
-        Said over = await(first, "OVER");
+        Event ended = await(first, "OVER");
         startServer();
-        Said next = await(second, "HELD");
-        assertThat(next.micros()).isGreaterThanOrEqualTo(over.micros());
+        Event next = await(second, "HELD");
+        assertThat(next.micros()).isGreaterThanOrEqualTo(ended.micros());
         assertThat(next.token()).isGreaterThan(held.token());
         first.say("finish");
         assertThat(awaitLoss(first).token()).isEqualTo(held.token());
     }
 
-    private Said take(ChildJvm process) {
+    private Event take(ChildJvm process) {
         process.say("lock");
         return await(process, "HELD");
     }
 
     private void awaitWaiters(int waiters) {
-        Awaitility.await().atMost(PATIENCE).until(() -> {
+        Awaitility.await().atMost(TIMEOUT).until(() -> {
             first.say("waiters");
             return await(first, "WAITERS").token() == waiters;
         });
     }
 
-    private static Said await(ChildJvm process, String word) {
-        return Said.parse(process.awaitLine(line -> line.startsWith(word), PATIENCE));
+    private static Event await(ChildJvm process, String word) {
+        return Event.parse(process.awaitLine(line -> line.startsWith(word), TIMEOUT));
     }
 
     /** A holder that does not notice its loss fails the assertion instead of causing a timeout. */
-    private static Said awaitLoss(ChildJvm process) {
-        String end = process.awaitLine(line -> line.startsWith("LOST") || line.startsWith("RELEASED"), PATIENCE);
+    private static Event awaitLoss(ChildJvm process) {
+        String end = process.awaitLine(line -> line.startsWith("LOST") || line.startsWith("RELEASED"), TIMEOUT);
         assertThat(end).startsWith("LOST");
-        return Said.parse(end);
+        return Event.parse(end);
     }
 
     private static boolean hasHeld(ChildJvm process) {
         return process.lines().stream().anyMatch(line -> line.startsWith("HELD"));
     }
 
-    private static Said now() {
-        return new Said(0, System.currentTimeMillis() * 1000);
+    private static Event now() {
+        return new Event(0, System.currentTimeMillis() * 1000);
     }
 
     /** The token and timestamp of a line that a process printed. Both processes use the same clock. */
-    private record Said(long token, long micros) {
+    private record Event(long token, long micros) {
 
-        static Said parse(String line) {
+        static Event parse(String line) {
             String[] words = line.split(" ", -1);
             String last = words[words.length - 1];
             boolean hasToken = words.length > 2 && words[1].chars().allMatch(Character::isDigit);
-            return new Said(hasToken ? Long.parseLong(words[1]) : 0, Long.parseLong(last.substring(1)));
+            return new Event(hasToken ? Long.parseLong(words[1]) : 0, Long.parseLong(last.substring(1)));
         }
 
-        Duration after(Said earlier) {
+        Duration after(Event earlier) {
             return Duration.ofNanos((micros - earlier.micros) * 1000);
         }
     }

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Isolated("pauses and kills processes, which need the processors for themselves")
 class FirstLockedCallTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     @RegisterExtension
     static final RedisServerExtension REDIS = RedisServerExtension.any();
@@ -40,7 +40,7 @@ class FirstLockedCallTests {
     private Process busy;
 
     @BeforeEach
-    void keepTheProcessorBusy() throws IOException {
+    void keepTheCpuBusy() throws IOException {
         busy = new ProcessBuilder("taskset", "-c", "0", "sh", "-c", "while :; do :; done").start();
     }
 
@@ -67,7 +67,7 @@ class FirstLockedCallTests {
         try (ChildJvm application = ChildJvm.startOnOneProcessor(
                 StartingProcess.class, "--first=" + first, "--wait=" + wait, namespace, backend, address)) {
             String outcome =
-                    application.awaitLine(line -> line.startsWith("RAN") || line.startsWith("FAILED"), PATIENCE);
+                    application.awaitLine(line -> line.startsWith("RAN") || line.startsWith("FAILED"), TIMEOUT);
             if (outcome.matches("FAILED \\S*LockBackendException.*(no reply|not connected).*")) {
                 throw new ConditionTimeoutException("The first connection took too long: " + outcome);
             }

@@ -174,7 +174,7 @@ final class JobInstance implements AutoCloseable {
 
     /** Ends the process with this signal, and starts a new one. */
     void restart(Signal signal) throws IOException {
-        suffer(() -> {
+        inject(() -> {
             process.send(signal);
             await().atMost(TIMEOUT).until(() -> !process.isAlive());
         });
@@ -186,7 +186,7 @@ final class JobInstance implements AutoCloseable {
     }
 
     void pause(Duration time) {
-        suffer(() -> {
+        inject(() -> {
             process.send(Signal.STOP);
             pass(time);
             process.send(Signal.CONT);
@@ -194,18 +194,18 @@ final class JobInstance implements AutoCloseable {
     }
 
     void resetConnections() {
-        suffer(proxy::cut);
+        inject(proxy::cut);
     }
 
     void disconnect(Duration time) {
-        suffer(() -> {
+        inject(() -> {
             proxy.breakDown();
             pass(time);
             proxy.restore();
         });
     }
 
-    private void suffer(Runnable fault) {
+    private void inject(Runnable fault) {
         Instant from = Instant.now().minusMillis(1); // the process truncates its times
         fault.run();
         outages.add(new Outage(from, Instant.now()));

@@ -28,7 +28,7 @@ class LostLeaderTests {
 
     private static final int ROUNDS = Integer.getInteger("leader.rounds", 5);
     private static final Duration LEASE = Duration.ofSeconds(2);
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     @TempDir
     private Path directory;
@@ -46,7 +46,7 @@ class LostLeaderTests {
     private ChildJvm start() throws IOException {
         ChildJvm instance = ChildJvm.start(
                 LeaderProcess.class, redis.uri(), directory.resolve("resource").toString(), LEASE.toString());
-        instance.awaitLine("READY"::equals, PATIENCE);
+        instance.awaitLine("READY"::equals, TIMEOUT);
         return instance;
     }
 
@@ -57,7 +57,7 @@ class LostLeaderTests {
     }
 
     @Test
-    void killedLeaderIsFollowed() throws IOException {
+    void killedLeaderIsReplaced() throws IOException {
         long token = leader(0).token;
         for (int round = 0; round < ROUNDS; round++) {
             Leader lost = leader(token);
@@ -70,14 +70,14 @@ class LostLeaderTests {
     }
 
     @Test
-    void stoppedLeaderIsFollowedAndWritesNothingAfterwards() {
+    void pausedLeaderIsReplacedAndWritesNothingAfterwards() {
         long token = leader(0).token;
         for (int round = 0; round < ROUNDS; round++) {
             Leader lost = leader(token);
             lost.instance.send(Signal.STOP);
             token = follow(lost);
             lost.instance.send(Signal.CONT);
-            lost.instance.awaitLine(("REVOKED " + lost.token)::equals, PATIENCE);
+            lost.instance.awaitLine(("REVOKED " + lost.token)::equals, TIMEOUT);
         }
     }
 
@@ -86,7 +86,7 @@ class LostLeaderTests {
     /** Waits for a leader that writes with at least this token. */
     private Leader leader(long least) {
         List<Leader> found = new ArrayList<>();
-        Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until(() -> {
+        Awaitility.await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(10)).until(() -> {
             verifyTokens();
             for (ChildJvm instance : instances) {
                 instance.lines().stream()

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class RedisStormTests {
 
     private static final int SECONDS = Integer.getInteger("storm.seconds", 40);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @RegisterExtension
     static final RedisServerExtension ONE = RedisServerExtension.own();
@@ -71,7 +71,7 @@ class RedisStormTests {
                 instances.add(
                         ChildJvm.start(StormProcess.class, "redis://127.0.0.1:" + address.port(), file(i).toString()));
             }
-            instances.forEach(instance -> instance.awaitLine("READY"::equals, PATIENCE));
+            instances.forEach(instance -> instance.awaitLine("READY"::equals, TIMEOUT));
             long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
             while (System.nanoTime() - end < 0) {
                 strike(address);
@@ -80,7 +80,7 @@ class RedisStormTests {
             awaitProgress(System.nanoTime() + TimeUnit.SECONDS.toNanos(5));
             awaitRenewedHold();
             instances.forEach(instance -> instance.say(""));
-            instances.forEach(instance -> instance.awaitLine("DONE"::equals, PATIENCE));
+            instances.forEach(instance -> instance.awaitLine("DONE"::equals, TIMEOUT));
         } finally {
             instances.forEach(ChildJvm::close);
             verifyHistory(); // a violation takes precedence over any other failure
@@ -115,7 +115,7 @@ class RedisStormTests {
      * The replica has caught up before it is promoted, so no lock is lost. Open connections stay with the old master.
      */
     private void failOver(TcpProxy address) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(300))
                 .ignoreExceptionsInstanceOf(RedisException.class)
                 .until(() -> {
@@ -147,7 +147,7 @@ class RedisStormTests {
         for (int i = 0; i < instances.size(); i++) {
             Path file = file(i);
             await("instance %d gets locks after the storm; seed %d, faults %s".formatted(i, seed, faults))
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .pollInterval(Duration.ofSeconds(1))
                     .until(() -> holds(file).stream()
                                     .filter(hold -> hold.from() - since > 0)
@@ -158,7 +158,7 @@ class RedisStormTests {
 
     private void awaitRenewedHold() {
         await("a hold outlasts its first lease; seed %d, faults %s".formatted(seed, faults))
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> {
                     for (int i = 0; i < instances.size(); i++) {
                         if (holds(file(i)).stream()

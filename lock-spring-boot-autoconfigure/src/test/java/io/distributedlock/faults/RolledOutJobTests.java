@@ -21,7 +21,7 @@ class RolledOutJobTests {
     @RegisterExtension
     static final RedisServerExtension redis = RedisServerExtension.any();
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final String[] arguments = {
         "--lock.redis.url=" + redis.uri(),
@@ -34,10 +34,10 @@ class RolledOutJobTests {
     void eachDueTimeIsRunOnce() throws IOException {
         try (ChildJvm released = ChildJvm.startReleased(PlainJobProcess.class, arguments);
                 ChildJvm current = ChildJvm.start(PlainJobProcess.class, arguments)) {
-            released.awaitLine("READY"::equals, PATIENCE);
-            current.awaitLine("READY"::equals, PATIENCE);
+            released.awaitLine("READY"::equals, TIMEOUT);
+            current.awaitLine("READY"::equals, TIMEOUT);
 
-            await().atMost(PATIENCE).until(() -> {
+            await().atMost(TIMEOUT).until(() -> {
                 List<String> runs = runs(released, current);
                 assertThat(runs).doesNotHaveDuplicates();
                 return runs.size() >= 6;

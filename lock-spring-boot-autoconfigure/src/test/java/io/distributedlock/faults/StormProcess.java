@@ -29,7 +29,7 @@ final class StormProcess {
     private static final int NAMES = 200;
     private static final long POLL_NANOS = 50_000_000;
 
-    private static volatile boolean over;
+    private static volatile boolean stopped;
 
     private StormProcess() {}
 
@@ -51,7 +51,7 @@ final class StormProcess {
             }
             System.out.println("READY");
             awaitTheEnd();
-            over = true;
+            stopped = true;
             for (Thread worker : workers) {
                 worker.join();
             }
@@ -72,7 +72,7 @@ final class StormProcess {
      */
     private static void work(LockEngine locks, PrintWriter holds, boolean outlastsLeases) {
         ThreadLocalRandom random = ThreadLocalRandom.current();
-        while (!over) {
+        while (!stopped) {
             // Half of the short calls contend for a few names.
             String name = outlastsLeases
                     ? "long-" + random.nextInt(2)
@@ -99,7 +99,7 @@ final class StormProcess {
             if (remaining == 0) {
                 return now - deadline < 0 ? now : deadline;
             }
-            if (now - from >= work || over) {
+            if (now - from >= work || stopped) {
                 return now;
             }
             deadline = now + remaining;

@@ -16,24 +16,24 @@ import org.springframework.context.event.EventListener;
 
 class LeaseEventPublisherTests {
 
-    static class Heard {
+    static class LossListener {
 
         final List<LeaseLostEvent> losses = new CopyOnWriteArrayList<>();
 
         @EventListener
-        void hear(LeaseLostEvent event) {
+        void onLoss(LeaseLostEvent event) {
             losses.add(event);
         }
     }
 
     @Test
     void lostLeasePublishesAnEvent() {
-        Locking.application(Heard.class).run(context -> {
-            Heard heard = context.getBean(Heard.class);
+        Locking.application(LossListener.class).run(context -> {
+            LossListener listener = context.getBean(LossListener.class);
             try (Lease lease = context.getBean(LockManager.class)
                     .acquire(LockRequest.of("order").maxHoldTime(Duration.ofMillis(100)))) {
-                await().until(() -> !heard.losses.isEmpty());
-                assertThat(heard.losses).singleElement().satisfies(event -> {
+                await().until(() -> !listener.losses.isEmpty());
+                assertThat(listener.losses).singleElement().satisfies(event -> {
                     assertThat(event.lease().name()).isEqualTo("order");
                     assertThat(event.lease().fencingToken()).isEqualTo(lease.fencingToken());
                     assertThat(event.reason()).isEqualTo(LossReason.MAX_HOLD_TIME);

@@ -227,7 +227,7 @@ class LockTraceTests {
     }
 
     @Test
-    void refusedCallIsNoError() {
+    void refusedCallIsNotAnError() {
         tracing.run(context -> {
             Instance instance = new Instance(context);
             try (Lease lease = instance.locks().acquire(ORDER)) {

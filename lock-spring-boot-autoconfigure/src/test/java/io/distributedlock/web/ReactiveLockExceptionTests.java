@@ -40,9 +40,9 @@ class ReactiveLockExceptionTests {
             return Mono.error(ServletLockExceptionTests.taken());
         }
 
-        @GetMapping("/circle")
-        Mono<String> circle() {
-            return Mono.error(ServletLockExceptionTests.circle());
+        @GetMapping("/deadlock")
+        Mono<String> deadlock() {
+            return Mono.error(ServletLockExceptionTests.deadlock());
         }
 
         @GetMapping("/at-once")
@@ -55,9 +55,9 @@ class ReactiveLockExceptionTests {
             return Mono.<String>error(ServletLockExceptionTests.taken()).retryWhen(Retry.max(1));
         }
 
-        @GetMapping("/away")
-        Mono<String> away() {
-            return Mono.error(ServletLockExceptionTests.away());
+        @GetMapping("/unavailable")
+        Mono<String> unavailable() {
+            return Mono.error(ServletLockExceptionTests.unavailable());
         }
 
         @GetMapping("/gone")
@@ -113,10 +113,10 @@ class ReactiveLockExceptionTests {
     @Test
     void missingLockRepliesWithRetryAfter() {
         with(Functions.class, client -> {
-            for (String path : List.of("/contended", "/circle", "/at-once", "/retried", "/function")) {
+            for (String path : List.of("/contended", "/deadlock", "/at-once", "/retried", "/function")) {
                 get(client, path).expectStatus().isEqualTo(409).expectHeader().valueEquals("Retry-After", "1");
             }
-            get(client, "/away").expectStatus().isEqualTo(503).expectHeader().valueEquals("Retry-After", "1");
+            get(client, "/unavailable").expectStatus().isEqualTo(503).expectHeader().valueEquals("Retry-After", "1");
         });
     }
 

@@ -37,12 +37,12 @@ class ServletLockExceptionTests {
         return new LockNotAcquiredException("order:42", "Lock 'order:42' is held by host-7", Duration.ZERO);
     }
 
-    static LockDeadlockException circle() {
+    static LockDeadlockException deadlock() {
         return new LockDeadlockException("order:42", "Lock 'order:42' waits for host-7, and host-7 for this call");
     }
 
-    static LockBackendException away() {
-        return new LockBackendException("order:42", "Redis at 10.0.0.7 is away", null);
+    static LockBackendException unavailable() {
+        return new LockBackendException("order:42", "Redis at 10.0.0.7 is unavailable", null);
     }
 
     @ResponseStatus(HttpStatus.GONE)
@@ -63,9 +63,9 @@ class ServletLockExceptionTests {
             throw taken();
         }
 
-        @GetMapping("/circle")
-        String circle() {
-            throw ServletLockExceptionTests.circle();
+        @GetMapping("/deadlock")
+        String deadlock() {
+            throw ServletLockExceptionTests.deadlock();
         }
 
         @GetMapping("/later")
@@ -83,9 +83,9 @@ class ServletLockExceptionTests {
             return Mono.<String>error(taken()).retryWhen(Retry.max(1));
         }
 
-        @GetMapping("/away")
-        String away() {
-            throw ServletLockExceptionTests.away();
+        @GetMapping("/unavailable")
+        String unavailable() {
+            throw ServletLockExceptionTests.unavailable();
         }
 
         @GetMapping("/lost")
@@ -117,7 +117,7 @@ class ServletLockExceptionTests {
     @Test
     void takenLockRepliesConflict() {
         with(application, client -> {
-            for (String path : new String[] {"/contended", "/circle", "/later", "/joined", "/retried"}) {
+            for (String path : new String[] {"/contended", "/deadlock", "/later", "/joined", "/retried"}) {
                 MvcTestResult reply = client.get().uri(path).exchange();
 
                 assertThat(reply).hasStatus(409).hasHeader("Retry-After", "1");
@@ -131,7 +131,7 @@ class ServletLockExceptionTests {
     void unreachableStoreRepliesServiceUnavailable() {
         with(
                 application,
-                client -> assertThat(client.get().uri("/away")).hasStatus(503).hasHeader("Retry-After", "1"));
+                client -> assertThat(client.get().uri("/unavailable")).hasStatus(503).hasHeader("Retry-After", "1"));
     }
 
     @Test

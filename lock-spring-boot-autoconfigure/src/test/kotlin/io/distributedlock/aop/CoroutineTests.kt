@@ -201,7 +201,7 @@ class CoroutineTests {
     }
 
     @Test
-    fun `a suspend function has its lock on every thread, also for re-entry`() = with {
+    fun `a suspend function has its lock on every thread, also for reentrant calls`() = with {
         assertThat(orders.tokens().toSet()).hasSize(1)
         assertThat(locks.current("order:1")).isEmpty()
     }

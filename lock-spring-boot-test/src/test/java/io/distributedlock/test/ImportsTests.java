@@ -59,7 +59,7 @@ class ImportsTests {
     }
 
     @Test
-    void goesOnWhereAnotherInstanceDied(@Autowired ScheduledTaskHolder scheduler, @Autowired TestLocks locks) {
+    void resumesWhereAnotherInstanceDied(@Autowired ScheduledTaskHolder scheduler, @Autowired TestLocks locks) {
         try (Lease other = locks.holdElsewhere("import")) {
             other.leaveNote("7");
         }

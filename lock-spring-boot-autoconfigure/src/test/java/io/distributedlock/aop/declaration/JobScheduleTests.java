@@ -44,7 +44,7 @@ class JobScheduleTests {
     }
 
     @Test
-    void clocksThatDifferMeanTheSameRun() throws Exception {
+    void skewedClocksResolveToTheSameDueTime() throws Exception {
         JobSchedule nightly = of("nightly");
         Instant due = Instant.parse("2026-12-24T01:30:00Z");
 
@@ -88,7 +88,7 @@ class JobScheduleTests {
     }
 
     @Test
-    void spellingOfTheZoneIsNoChange() {
+    void zoneAliasKeepsTheFingerprint() {
         CronTrigger cron = new CronTrigger("0 0 2 * * *");
 
         assertThat(JobSchedule.of(cron, ZoneId.of("UTC")).fingerprint())
@@ -97,7 +97,7 @@ class JobScheduleTests {
     }
 
     @Test
-    void severalSchedulesAreOne() throws Exception {
+    void severalSchedulesAreMerged() throws Exception {
         JobSchedule twice = of("twice");
 
         assertThat(twice.due(Instant.parse("2026-12-24T17:00:00Z"))).isEqualTo("2026-12-24T06:00:00Z");

@@ -3,7 +3,7 @@ package io.distributedlock.aop.declaration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.distributedlock.Locking;
-import io.distributedlock.Locking.Witness;
+import io.distributedlock.Locking.LockProbe;
 import io.distributedlock.annotation.DistributedLock;
 import java.lang.annotation.Repeatable;
 import java.lang.annotation.Retention;
@@ -30,7 +30,7 @@ class LockAnnotationsTests {
         return held.get(0);
     }
 
-    static class Plain extends Witness {
+    static class Plain extends LockProbe {
 
         @DistributedLock("one")
         public List<String> one() {
@@ -89,7 +89,7 @@ class LockAnnotationsTests {
     @Retention(RetentionPolicy.RUNTIME)
     @interface TwoLocks {}
 
-    static class Composed extends Witness {
+    static class Composed extends LockProbe {
 
         @OrderLock
         public List<String> order(int id) {
@@ -121,7 +121,7 @@ class LockAnnotationsTests {
         assertThat(locksOf(Composed.class, Composed::two)).containsExactly("m1", "m2");
     }
 
-    static class Base extends Witness {
+    static class Base extends LockProbe {
 
         @DistributedLock("base")
         public List<String> inherited() {
@@ -171,7 +171,7 @@ class LockAnnotationsTests {
         }
     }
 
-    static class Heir extends WholeClass {
+    static class Subclass extends WholeClass {
 
         public List<String> further() {
             return held();
@@ -191,8 +191,8 @@ class LockAnnotationsTests {
     void nearestInheritedAnnotationApplies() {
         assertThat(locksOf(WholeClass.class, WholeClass::inherited)).containsExactly("base");
         assertThat(locksOf(WholeClass.class, WholeClass::overridden)).containsExactly("base");
-        assertThat(locksOf(Heir.class, Heir::further)).containsExactly("class");
-        assertThat(locksOf(Heir.class, Heir::covered)).containsExactly("class");
+        assertThat(locksOf(Subclass.class, Subclass::further)).containsExactly("class");
+        assertThat(locksOf(Subclass.class, Subclass::covered)).containsExactly("class");
     }
 
     interface Job {
@@ -211,21 +211,21 @@ class LockAnnotationsTests {
         List<String> work(String what);
     }
 
-    static class JobBean extends Witness implements Job {
+    static class JobBean extends LockProbe implements Job {
         @Override
         public List<String> work(String what) {
             return held();
         }
     }
 
-    static class TaskBean extends Witness implements Task {
+    static class TaskBean extends LockProbe implements Task {
         @Override
         public List<String> work(String what) {
             return held();
         }
     }
 
-    static class Worker extends Witness {
+    static class Worker extends LockProbe {
         public List<String> work(String what) {
             return held();
         }

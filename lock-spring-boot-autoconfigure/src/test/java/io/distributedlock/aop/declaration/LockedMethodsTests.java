@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.distributedlock.Locking;
-import io.distributedlock.Locking.Witness;
+import io.distributedlock.Locking.LockProbe;
 import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.aop.declaration.elsewhere.Elsewhere;
 import java.io.IOException;
@@ -32,7 +32,7 @@ class LockedMethodsTests {
         List<String> work(String what);
     }
 
-    static class FinalWorker extends Witness {
+    static class FinalWorker extends LockProbe {
         public final List<String> work(String what) {
             return held();
         }
@@ -45,7 +45,7 @@ class LockedMethodsTests {
     static class PackagePrivate extends Elsewhere {}
 
     @DistributedLock("class")
-    static class WholeClass extends Witness {
+    static class WholeClass extends LockProbe {
         public List<String> work() {
             return held();
         }
@@ -79,7 +79,7 @@ class LockedMethodsTests {
         List<String> handle(T what);
     }
 
-    static class TextHandler extends Witness {
+    static class TextHandler extends LockProbe {
         public List<String> handle(String what) {
             return held();
         }
@@ -87,14 +87,14 @@ class LockedMethodsTests {
 
     static class LateHandler extends TextHandler implements Handler<String> {}
 
-    static class OwnHandler extends Witness implements Handler<String> {
+    static class OwnHandler extends LockProbe implements Handler<String> {
         @Override
         public List<String> handle(String what) {
             return held();
         }
     }
 
-    static class Worker extends Witness {
+    static class Worker extends LockProbe {
         public List<String> work(String what) {
             return held();
         }
@@ -143,14 +143,14 @@ class LockedMethodsTests {
         void needs(Gone gone) {}
     }
 
-    static class HeirOfGone extends NamesGone {}
+    static class SubclassOfNamesGone extends NamesGone {}
 
     static class OnlyGone {
         void needs(Gone gone) {}
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {NamesGone.class, TwoLocksAndGone.class, LockedAndGone.class, HeirOfGone.class})
+    @ValueSource(classes = {NamesGone.class, TwoLocksAndGone.class, LockedAndGone.class, SubclassOfNamesGone.class})
     void lockedClassWithMissingTypesIsRejected(Class<?> type) throws ClassNotFoundException {
         Class<?> broken = new WithoutGone().loadClass(type.getName());
         assertThatExceptionOfType(InvalidLockException.class)

@@ -147,14 +147,14 @@ abstract class JdbcFenceContract {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void secondTransactionWaitsUntilTheFirstCommits(boolean markIsThere) {
-        if (markIsThere) {
+    void secondTransactionWaitsUntilTheFirstCommits(boolean markExists) {
+        if (markExists) {
             fence.enter("order", token(1, "z"));
         }
         Held first = new Held(token(5, "a"));
-        JdbcFence patient = database.fence().lockWait(Duration.ofMinutes(1)).build();
-        CompletableFuture<Void> greater = CompletableFuture.runAsync(() -> patient.enter("order", token(6, "b")));
-        CompletableFuture<Void> smaller = CompletableFuture.runAsync(() -> patient.enter("order", token(4, "c")));
+        JdbcFence longWaitFence = database.fence().lockWait(Duration.ofMinutes(1)).build();
+        CompletableFuture<Void> greater = CompletableFuture.runAsync(() -> longWaitFence.enter("order", token(6, "b")));
+        CompletableFuture<Void> smaller = CompletableFuture.runAsync(() -> longWaitFence.enter("order", token(4, "c")));
 
         assertThatThrownBy(() -> greater.get(300, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
         first.commit();
@@ -181,12 +181,12 @@ abstract class JdbcFenceContract {
     @Test
     void timeoutOfTheTransactionTakesPrecedence() {
         expectATimeout();
-        JdbcFence patient = database.fence().lockWait(Duration.ofMinutes(1)).build();
+        JdbcFence longWaitFence = database.fence().lockWait(Duration.ofMinutes(1)).build();
         Held first = new Held(token(5, "a"));
         long began = System.nanoTime();
 
         assertThatThrownBy(() -> database.inTransaction(TransactionDefinition.ISOLATION_DEFAULT, 1, () -> {
-                    patient.enter("order", token(6, "b"));
+                    longWaitFence.enter("order", token(6, "b"));
                     return null;
                 }))
                 .isInstanceOf(TransientDataAccessException.class);
@@ -217,33 +217,33 @@ abstract class JdbcFenceContract {
 
     @Test
     void newTransactionDoesNotWaitForTheSuspendedOne() {
-        JdbcFence patient = database.fence().lockWait(Duration.ofMinutes(1)).build();
+        JdbcFence longWaitFence = database.fence().lockWait(Duration.ofMinutes(1)).build();
         database.inTransaction(() -> {
-            patient.enter("order", token(5, "a"));
+            longWaitFence.enter("order", token(5, "a"));
             assertThatIllegalStateException()
-                    .isThrownBy(() -> database.inNewTransaction(() -> patient.enter("order", token(5, "a"))))
+                    .isThrownBy(() -> database.inNewTransaction(() -> longWaitFence.enter("order", token(5, "a"))))
                     .withMessageContaining("'order'")
                     .withMessageContaining("is suspended");
-            database.inNewTransaction(() -> patient.enter("another", token(5, "a")));
-            patient.enter("order", token(5, "a"));
+            database.inNewTransaction(() -> longWaitFence.enter("another", token(5, "a")));
+            longWaitFence.enter("order", token(5, "a"));
             return null;
         });
-        database.inNewTransaction(() -> patient.enter("order", token(6, "b")));
+        database.inNewTransaction(() -> longWaitFence.enter("order", token(6, "b")));
         assertThat(database.marks()).containsExactly(5L, 6L);
     }
 
     @Test
     void deadlockIsNotReportedAsStale() {
-        JdbcFence patient = database.fence().lockWait(Duration.ofSeconds(30)).build();
-        patient.enter("a", token(1, "z"));
-        patient.enter("b", token(1, "z"));
+        JdbcFence longWaitFence = database.fence().lockWait(Duration.ofSeconds(30)).build();
+        longWaitFence.enter("a", token(1, "z"));
+        longWaitFence.enter("b", token(1, "z"));
         CyclicBarrier bothHaveOne = new CyclicBarrier(2);
         List<CompletableFuture<Void>> both = Stream.of(List.of("a", "b"), List.of("b", "a"))
                 .map(resources -> CompletableFuture.runAsync(
                         () -> database.inTransaction(() -> {
-                            patient.enter(resources.get(0), token(5, "a"));
+                            longWaitFence.enter(resources.get(0), token(5, "a"));
                             await(bothHaveOne);
-                            patient.enter(resources.get(1), token(5, "a"));
+                            longWaitFence.enter(resources.get(1), token(5, "a"));
                             return null;
                         }),
                         task -> new Thread(task).start()))
@@ -256,8 +256,8 @@ abstract class JdbcFenceContract {
                 .isNotEmpty()
                 .allSatisfy(error -> assertThat(error).hasCauseInstanceOf(TransientDataAccessException.class));
         database.inTransaction(() -> {
-            patient.enter("a", token(5, "a"));
-            patient.enter("b", token(5, "a"));
+            longWaitFence.enter("a", token(5, "a"));
+            longWaitFence.enter("b", token(5, "a"));
             return null;
         });
     }
@@ -285,11 +285,11 @@ abstract class JdbcFenceContract {
 
     @Test
     void manyHoldersCanCreateTheSameMark() {
-        JdbcFence patient = database.fence().lockWait(Duration.ofMinutes(1)).build();
+        JdbcFence longWaitFence = database.fence().lockWait(Duration.ofMinutes(1)).build();
         List<CompletableFuture<Void>> all = new ArrayList<>();
         for (int number : IntStream.rangeClosed(1, 16).toArray()) {
             all.add(CompletableFuture.runAsync(
-                    () -> patient.enter("order", token(number, "h" + number)), task -> new Thread(task).start()));
+                    () -> longWaitFence.enter("order", token(number, "h" + number)), task -> new Thread(task).start()));
         }
         for (CompletableFuture<Void> one : all) {
             Throwable refused = catchThrowable(one::join);
@@ -306,10 +306,10 @@ abstract class JdbcFenceContract {
     @ParameterizedTest
     @ValueSource(ints = {TransactionDefinition.ISOLATION_REPEATABLE_READ, TransactionDefinition.ISOLATION_SERIALIZABLE})
     void transactionWithAnOldSnapshotMustBeRetried(int isolation) {
-        for (boolean markIsThere : List.of(false, true)) {
+        for (boolean markExists : List.of(false, true)) {
             assertThatThrownBy(() -> database.inTransaction(isolation, TransactionDefinition.TIMEOUT_DEFAULT, () -> {
                         database.marks(); // takes the snapshot
-                        CompletableFuture.runAsync(() -> fence.enter("order", token(markIsThere ? 7 : 5, "a")))
+                        CompletableFuture.runAsync(() -> fence.enter("order", token(markExists ? 7 : 5, "a")))
                                 .join();
                         fence.enter("order", token(9, "b"));
                         return null;

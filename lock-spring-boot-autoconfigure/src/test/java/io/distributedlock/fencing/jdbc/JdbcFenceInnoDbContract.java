@@ -51,7 +51,7 @@ abstract class JdbcFenceInnoDbContract extends JdbcFenceTransactionContract {
     }
 
     @Test
-    void transactionSeesTheCommitOfTheHolderBefore() {
+    void transactionSeesTheCommitOfThePreviousHolder() {
         database.jdbc.execute("create table guarded (n bigint not null)");
         database.jdbc.update("insert into guarded values (7)");
         CompletableFuture<Void> first = new CompletableFuture<>();
@@ -76,17 +76,17 @@ abstract class JdbcFenceInnoDbContract extends JdbcFenceTransactionContract {
 
     @Test
     void lockWaitTimeoutOfTheServerEndsTheWait() {
-        try (FenceDatabase hasty = open("&sessionVariables=innodb_lock_wait_timeout=1")) {
-            JdbcFence patient = hasty.fence().lockWait(Duration.ofMinutes(1)).build();
-            patient.enter("order", token(1, "z"));
-            hasty.inTransaction(() -> {
-                patient.enter("order", token(5, "a"));
-                assertThatThrownBy(() -> CompletableFuture.runAsync(() -> patient.enter("order", token(6, "b")))
+        try (FenceDatabase shortTimeout = open("&sessionVariables=innodb_lock_wait_timeout=1")) {
+            JdbcFence longWaitFence = shortTimeout.fence().lockWait(Duration.ofMinutes(1)).build();
+            longWaitFence.enter("order", token(1, "z"));
+            shortTimeout.inTransaction(() -> {
+                longWaitFence.enter("order", token(5, "a"));
+                assertThatThrownBy(() -> CompletableFuture.runAsync(() -> longWaitFence.enter("order", token(6, "b")))
                                 .join())
                         .hasCauseInstanceOf(ConcurrencyFailureException.class);
                 return null;
             });
-            assertThat(hasty.marks()).containsExactly(5L);
+            assertThat(shortTimeout.marks()).containsExactly(5L);
         }
     }
 

@@ -46,11 +46,11 @@ class JdbcFenceOnPostgresTests extends JdbcFenceTransactionContract {
     /** The lock wait exceeds the default of 5s, so a lower bound on the elapsed time shows that the setting is used. */
     @Test
     void configuredLockWaitIsUsed() {
-        JdbcFence patient = database.fence().lockWait(Duration.ofSeconds(7)).build();
+        JdbcFence longWaitFence = database.fence().lockWait(Duration.ofSeconds(7)).build();
         Held first = new Held(token(5, "a"));
         long began = System.nanoTime();
 
-        assertThatThrownBy(() -> patient.enter("order", token(6, "b"))).isInstanceOf(QueryTimeoutException.class);
+        assertThatThrownBy(() -> longWaitFence.enter("order", token(6, "b"))).isInstanceOf(QueryTimeoutException.class);
 
         assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThan(Duration.ofSeconds(6));
         first.commit();

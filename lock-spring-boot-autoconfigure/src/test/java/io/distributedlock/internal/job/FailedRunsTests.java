@@ -26,12 +26,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FailedRunsTests extends JobFixture {
 
     @Test
-    void failedRunIsRepeatedByARetryButNotByThoseThatStandBy() {
+    void failedRunIsRepeatedByARetryButNotByStandbyInstances() {
         assertThatIllegalStateException()
                 .isThrownBy(() -> one.runAt(DUE, () -> {
                     two.runAt(DUE);
                     await().until(() -> !store.inspect(JOB).join().waiters().isEmpty());
-                    throw new IllegalStateException("the mail server is away");
+                    throw new IllegalStateException("the mail server is unavailable");
                 }));
         nobodyWaits();
         assertThat(runs).containsExactly("one");
@@ -51,7 +51,7 @@ class FailedRunsTests extends JobFixture {
         schedule = when;
         takeOver = isTakenOver;
         Work broken = () -> {
-            throw new IllegalStateException("the mail server is away");
+            throw new IllegalStateException("the mail server is unavailable");
         };
         assertThatIllegalStateException().isThrownBy(() -> one.runAt(DUE, broken));
         two.runAt(DUE.plusMillis(5), broken);
@@ -71,7 +71,7 @@ class FailedRunsTests extends JobFixture {
                 .isThrownBy(() -> one.runAt(DUE, () -> {
                     others.forEach(other -> other.runAt(DUE));
                     await().until(() -> store.inspect(JOB).join().waiters().size() == others.size());
-                    throw new IllegalStateException("the mail server is away");
+                    throw new IllegalStateException("the mail server is unavailable");
                 }));
 
         nobodyWaits();
@@ -99,7 +99,7 @@ class FailedRunsTests extends JobFixture {
                     two.runAt(DUE.plusSeconds(60));
                     await().until(() -> !store.inspect(JOB).join().waiters().isEmpty());
                     one.now = DUE.plusSeconds(70);
-                    throw new IllegalStateException("the mail server is away");
+                    throw new IllegalStateException("the mail server is unavailable");
                 }));
 
         awaitRuns("one", "two");

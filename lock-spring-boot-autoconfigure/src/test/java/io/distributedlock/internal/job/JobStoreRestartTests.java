@@ -20,7 +20,7 @@ class JobStoreRestartTests extends JobFixture {
     static final RedisServerExtension durable = RedisServerExtension.own().durable();
 
     @RegisterExtension
-    static final RedisServerExtension forgetful = RedisServerExtension.own();
+    static final RedisServerExtension nonPersistent = RedisServerExtension.own();
 
     private Instance instance;
     private Instance late;
@@ -57,10 +57,10 @@ class JobStoreRestartTests extends JobFixture {
     /** No record shows that the run is done. Later runs are not repeated. */
     @Test
     void lateInstanceRepeatsTheLastRunIfTheStoreHasLostIt() {
-        connect(forgetful, "forgotten");
+        connect(nonPersistent, "forgotten");
         instance.runAt(DUE);
         awaitRuns("one");
-        forgetful.restart();
+        nonPersistent.restart();
         late.runAt(DUE);
         awaitRuns("one", "late");
 
@@ -72,12 +72,12 @@ class JobStoreRestartTests extends JobFixture {
     }
 
     @Test
-    void instanceThatStandsByGoesOnAfterTheRestart() {
-        connect(forgetful, "waiting");
+    void standbyInstanceContinuesAfterTheRestart() {
+        connect(nonPersistent, "waiting");
         Lease lease = late.engine.acquire(LockRequest.of(JOB));
         instance.runAt(DUE);
         await().until(() -> !late.engine.inspect(JOB).waiters().isEmpty());
-        forgetful.restart();
+        nonPersistent.restart();
 
         awaitRuns("one");
         lease.close();

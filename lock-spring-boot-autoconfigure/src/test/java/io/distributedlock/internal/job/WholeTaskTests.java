@@ -150,7 +150,7 @@ class WholeTaskTests extends SpringJobFixture {
     }
 
     @Test
-    void laterFiringOfAReactiveJobIsNoRetry(CapturedOutput output) {
+    void laterFiringOfAReactiveJobIsNotARetry(CapturedOutput output) {
         application(Reactive.class).run(application -> {
             LockManager locks = application.getBean(LockManager.class);
             fireAt(DUE, application);

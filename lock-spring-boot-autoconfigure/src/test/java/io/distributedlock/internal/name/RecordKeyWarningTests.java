@@ -117,7 +117,7 @@ class RecordKeyWarningTests {
     }
 
     @Test
-    void recordWithItsOwnTextGetsNoWarning(CapturedOutput output) {
+    void recordWithItsOwnToStringGetsNoWarning(CapturedOutput output) {
         Locking.application(Identified.class).run(context -> {
             Identified bean = context.getBean(Identified.class);
             bean.byProperties(new Order("Ada", 7), new Sku("a"));

@@ -25,7 +25,7 @@ data class Order(val id: OrderId, val customer: String)
 @Isolated
 class KotlinKeyTests {
 
-    open class Orders : Locking.Witness() {
+    open class Orders : Locking.LockProbe() {
 
         @DistributedLock("order:#{#id}")
         open fun plain(id: OrderId) = held()

@@ -14,15 +14,15 @@ import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 
 /** A TLS-terminating proxy in front of a plaintext server. */
-final class TlsEntrance implements AutoCloseable {
+final class TlsProxy implements AutoCloseable {
 
     static final String PASSWORD = "changeit";
 
     private final URI server;
-    private final SSLServerSocket entrance;
+    private final SSLServerSocket serverSocket;
 
     /** @param store the PKCS12 file to create, with the key and certificate for localhost */
-    TlsEntrance(String server, Path store) throws IOException, GeneralSecurityException, InterruptedException {
+    TlsProxy(String server, Path store) throws IOException, GeneralSecurityException, InterruptedException {
         this.server = URI.create(server);
         Process keytool = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "keytool")
@@ -53,18 +53,18 @@ final class TlsEntrance implements AutoCloseable {
         managers.init(keys, PASSWORD.toCharArray());
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(managers.getKeyManagers(), null, null);
-        entrance = (SSLServerSocket)
+        serverSocket = (SSLServerSocket)
                 context.getServerSocketFactory().createServerSocket(0, 50, InetAddress.getLoopbackAddress());
         run(this::accept);
     }
 
     String url() {
-        return "https://localhost:" + entrance.getLocalPort();
+        return "https://localhost:" + serverSocket.getLocalPort();
     }
 
     private void accept() throws IOException {
         while (true) {
-            SSLSocket client = (SSLSocket) entrance.accept();
+            SSLSocket client = (SSLSocket) serverSocket.accept();
             var parameters = client.getSSLParameters();
             parameters.setApplicationProtocols(new String[] {"h2"});
             client.setSSLParameters(parameters);
@@ -76,7 +76,7 @@ final class TlsEntrance implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        entrance.close();
+        serverSocket.close();
     }
 
     private static void run(Work work) {
