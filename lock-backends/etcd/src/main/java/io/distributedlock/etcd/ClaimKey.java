@@ -77,7 +77,7 @@ record ClaimKey(String key, long created, Place place, String holder, String inf
         return (created + 1) * TOKENS_PER_GRANT - 1;
     }
 
-    /** etcd does not record when a key was created. */
+    /** Describes this claim as a holder, without a time: etcd does not record when a key was created. */
     LockInfo.Holder asHolder() {
         return new LockInfo.Holder(holder, token(), place.mode(), null, HolderInfo.decoded(info));
     }

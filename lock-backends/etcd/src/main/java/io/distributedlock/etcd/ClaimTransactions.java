@@ -135,7 +135,10 @@ final class ClaimTransactions {
         return delete(claim.key(), claim.created());
     }
 
-    /** A late request must not delete the next claim that has the same key. */
+    /**
+     * Deletes the key only if it has this create revision: a late request must not delete the next claim with the same
+     * key.
+     */
     private CompletableFuture<Boolean> delete(String key, long created) {
         return connection
                 .send(client -> client.getKVClient()

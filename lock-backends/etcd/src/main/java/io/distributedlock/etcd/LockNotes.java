@@ -31,7 +31,7 @@ final class LockNotes {
         return StoredNote.change(() -> read(key), change, note -> write(key, note));
     }
 
-    /** etcd does not record when a key was written. */
+    /** Reads a note, without a time: etcd does not record when a key was written. */
     private CompletableFuture<Versioned<Long>> read(ByteSequence key) {
         return connection
                 .send(client -> client.getKVClient().get(key))

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 final class StrayKeys {
 
     /** A request reaches etcd within this time, or not at all. */
-    private static final long LATE = Duration.ofMinutes(1).toNanos();
+    private static final long MAX_REQUEST_DELAY_NANOS = Duration.ofMinutes(1).toNanos();
 
     /** The batch size. The next search finds the remaining keys. */
     private static final int BATCH_SIZE = 100;
@@ -34,7 +34,7 @@ final class StrayKeys {
      * Finds and deletes orphaned keys; call it every few seconds. Does nothing unless a request has failed recently.
      */
     void search(long lease) {
-        if (!connection.hasFailedWithin(LATE)) {
+        if (!connection.hasFailedWithin(MAX_REQUEST_DELAY_NANOS)) {
             return;
         }
         deleteLeaving();
@@ -52,7 +52,7 @@ final class StrayKeys {
                 .thenAccept(strays -> strays.values().forEach(claims::delete));
     }
 
-    /** In batches, and only while they succeed: the client keeps requests in memory while etcd is frozen. */
+    /** Deletes in batches, and stops at a failure: the client keeps requests in memory while etcd is frozen. */
     private void deleteLeaving() {
         CompletableFuture<?>[] batch =
                 own.leaving().stream().limit(BATCH_SIZE).map(claims::delete).toArray(CompletableFuture[]::new);

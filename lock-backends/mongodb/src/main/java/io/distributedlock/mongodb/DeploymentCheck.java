@@ -81,7 +81,7 @@ final class DeploymentCheck {
                     + " latest locks. Set its writeConcernMajorityJournalDefault to true");
         }
         if (set.voters() <= 1) {
-            return findings; // nobody expects a failover
+            return findings; // no failover is expected
         }
         String caveat = set.assumed() ? NEEDS_ROLE : "";
         if (!set.survivesTheLossOfAMember()) {

@@ -93,7 +93,7 @@ final class LockInspector {
             if (holders.isEmpty()) {
                 return CompletableFuture.completedFuture(Optional.empty());
             }
-            // The last one was created last, and has the greatest token.
+            // The last holder was created last, so it has the greatest token.
             return requests.stat(holders.get(holders.size() - 1).path()).thenCompose(reply -> {
                 Stat stat = reply.stat();
                 // The deletes may find nothing: a client that retries may have deleted the nodes already.

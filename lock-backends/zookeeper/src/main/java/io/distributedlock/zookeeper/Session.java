@@ -37,7 +37,7 @@ record Session(
     }
 
     /** Whether a new session has replaced the given one. Until then, the given one may still recover. */
-    boolean isOver(long session) {
+    boolean hasEnded(long session) {
         long current = connection.sessionId();
         return current != 0 && current != session;
     }

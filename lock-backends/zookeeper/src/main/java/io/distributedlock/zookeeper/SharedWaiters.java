@@ -77,7 +77,7 @@ final class SharedWaiters {
             } else if (seen != null && seen.has(path)) {
                 report(seen);
             }
-            // Otherwise the claim's own node is a change that was not listed yet.
+            // Otherwise the creation of the claim's node triggers another listing.
         }
 
         private void list() {

@@ -28,7 +28,7 @@ final class TokenClock {
      * @param sentNanos when the request was sent
      */
     void correct(Votes votes, long sentNanos) {
-        // The nodes replied during the round trip: half of it is the best guess.
+        // Assume that the nodes replied halfway through the round trip.
         long now = micros.getAsLong() - TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - sentNanos) / 2;
         if (votes.agree("ahead")) {
             correction.set(votes.numbers("ahead").min().orElseThrow() - now);

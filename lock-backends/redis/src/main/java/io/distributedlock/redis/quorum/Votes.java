@@ -79,14 +79,14 @@ record Votes(int majority, List<String> replies) {
 
     private static LockInfo.Holder holder(Matcher place) {
         if (!place.matches()) {
-            return new LockInfo.Holder("", 0, LockMode.EXCLUSIVE, null, null); // of a later version
+            return new LockInfo.Holder("", 0, LockMode.EXCLUSIVE, null, null); // written by a later version
         }
         long token = Long.parseLong(place.group(3));
         return new LockInfo.Holder(
                 FieldCodec.decode(place.group(2)),
                 token,
                 place.group(1).matches("s|\\d+") ? LockMode.SHARED : LockMode.EXCLUSIVE,
-                Instant.EPOCH.plus(token, ChronoUnit.MICROS), // a token is a time
+                Instant.EPOCH.plus(token, ChronoUnit.MICROS), // a token is a timestamp
                 HolderInfo.decoded(place.group(4)));
     }
 

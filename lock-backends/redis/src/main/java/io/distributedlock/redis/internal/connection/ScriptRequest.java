@@ -29,7 +29,7 @@ final class ScriptRequest<T> implements EvalCommand<T> {
         return script == Script.ACQUIRE;
     }
 
-    /** Whether it is a {@linkplain ReleaseArguments#plain plain} release. */
+    /** Whether this request is a {@linkplain ReleaseArguments#plain plain} release. */
     boolean isPlainRelease() {
         return script == Script.RELEASE && releaseArguments().isPlain();
     }

@@ -33,7 +33,7 @@ final class Sentinel {
     private long failedNanos = System.nanoTime() - FAILURE_BACKOFF.toNanos();
 
     /**
-     * Does not connect yet.
+     * Creates an instance without connecting.
      *
      * @param connector opens a connection without blocking
      * @param primary the name of the primary; {@code null} = all that the Sentinel knows

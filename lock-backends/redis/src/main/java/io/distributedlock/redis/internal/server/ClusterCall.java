@@ -12,7 +12,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** One run of a script in a Cluster: goes to the server that has the hash slot of its first key, and follows redirects. */
+/**
+ * One script call in a Cluster. The call goes to the server that owns the hash slot of its first key, and follows
+ * redirects.
+ */
 final class ClusterCall<T> {
 
     /** A slot migrates to a single server, so more redirects than this indicate a loop. */

@@ -21,7 +21,7 @@ final class HashSlots {
     private final String prefix;
     private final int offset;
 
-    /** @param prefix an opening brace, and what all hash tags begin with */
+    /** @param prefix an opening brace, followed by the common prefix of all hash tags */
     HashSlots(String prefix) {
         this.prefix = prefix;
         this.offset = of(prefix + "\0".repeat(DIGITS) + "}");

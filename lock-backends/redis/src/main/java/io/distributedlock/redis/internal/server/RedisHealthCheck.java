@@ -57,7 +57,7 @@ public final class RedisHealthCheck {
                 .thenApply(time -> {
                     Duration roundTrip = Duration.ofNanos(System.nanoTime() - sentNanos);
                     long serverMicros = Long.parseLong(time.get(0)) * 1_000_000 + Long.parseLong(time.get(1));
-                    // The server read its clock during the round trip: half of it is the best guess.
+                    // Assume that the server read its clock halfway through the round trip.
                     Duration difference = Duration.of(serverMicros - wallMicros, ChronoUnit.MICROS)
                             .minus(roundTrip.dividedBy(2));
                     return new BackendStatus(roundTrip, difference, null, List.of());

@@ -42,7 +42,7 @@ final class ReplicaAcks implements AutoCloseable {
     private boolean asking;
 
     /**
-     * Sends nothing yet.
+     * Creates an instance without sending anything.
      *
      * @param connection a dedicated connection
      * @param required how many replicas must have a grant
@@ -62,7 +62,7 @@ final class ReplicaAcks implements AutoCloseable {
         }
     }
 
-    /** What one round found: whether this server has the grants, and how many replicas do. */
+    /** The result of one round: whether this server has the grants, and how many replicas do. */
     private record Findings(List<CompletableFuture<Boolean>> held, long replicas) {}
 
     /** Completes with the grant when enough replicas have it; fails if they do not. */

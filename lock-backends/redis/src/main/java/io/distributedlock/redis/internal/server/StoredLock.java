@@ -63,7 +63,7 @@ public final class StoredLock {
     }
 
     /** Returns the prefix of the lock's value while this grant holds it. */
-    public static String beginning(LockGrant grant) {
+    public static String valuePrefix(LockGrant grant) {
         return FieldCodec.encode(grant.claim().holder()) + ' ' + grant.token() + ' ';
     }
 
@@ -75,7 +75,7 @@ public final class StoredLock {
      */
     static boolean isHeldBy(LockGrant grant, @Nullable String lock, @Nullable String entry) {
         return lock != null
-                && (lock.startsWith(beginning(grant))
+                && (lock.startsWith(valuePrefix(grant))
                         || (lock.startsWith("* ") && entry != null && entry.startsWith(grant.token() + " ")));
     }
 

@@ -1,1 +1,1 @@
-local value, ofSlot, ofName, gone = unpack(redis.call('mget', lock, slotToken, nameToken, unpack({tombstone})))
+local value, slotLast, nameLast, gone = unpack(redis.call('mget', lock, slotToken, nameToken, unpack({tombstone})))

@@ -1,5 +1,5 @@
 -- Tells the first `count` waiters to retry at time `at` (ms).
-local function look(count, at)
+local function notifyRetry(count, at)
   for _, waiting in ipairs(redis.call('zrange', queue, 0, count - 1)) do
     local other, inbox = string.match(waiting, '^(%S+) (%S+)')
     local left = text(math.max(0, at - math.floor(clock() / 1000)))
@@ -7,7 +7,7 @@ local function look(count, at)
   end
 end
 
--- A server that has reached its maxmemory refuses SET as the first write of a script: another write precedes each.
+-- A server that has reached its maxmemory refuses SET as the first write of a script: another write precedes each SET.
 local turn, ends, from
 if had and keep ~= '0' then
   redis.call('pexpire', lock, keep)
@@ -20,7 +20,7 @@ else
   ends = leave(holder, keep)
   had = ends ~= nil
   if not had then
-    -- Rare: a lost lease, or a claim that its client has forgotten.
+    -- Rare: a lost lease, or a claim that its client no longer tracks.
     local entries = queuedClaim ~= '' and {queuedClaim} or redis.call('zrange', queue, 0, -1)
     for _, entry in ipairs(entries) do
       if string.find(entry, mine, 1, true) == 1 then redis.call('zrem', queue, entry) end
@@ -30,10 +30,10 @@ else
 end
 if had and keep ~= '0' then
   -- No script runs when the keep time expires, and the waiters might not retry until much later.
-  look(100, after(keep))
+  notifyRetry(100, after(keep))
 elseif ends and from and from < ends then
   -- The first waiter may get the lock earlier than it was told, because the lease that it was waiting for is gone.
-  look(1, from)
+  notifyRetry(1, from)
 end
 if tombstoneTime ~= '0' then
   redis.call('del', tombstone)
