@@ -146,7 +146,7 @@ class ZooKeeperLockAutoConfigurationTests {
                 .withPropertyValues("lock.zookeeper.connect-string=user:secret@zk1:2181")
                 .run(context -> assertThat(context)
                         .getFailure()
-                        .hasStackTraceContaining("names servers only")
+                        .hasStackTraceContaining("must list only servers")
                         .satisfies(failure ->
                                 assertThat(Throwables.getStackTrace(failure)).doesNotContain("secret")));
     }

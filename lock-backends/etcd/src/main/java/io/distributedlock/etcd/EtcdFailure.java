@@ -46,7 +46,7 @@ final class EtcdFailure extends IOException {
                     + " (etcdctl role grant-permission ROLE readwrite --prefix=true ROOT)";
         }
         if (reason.contains("user name is empty") || reason.contains("authentication failed")) {
-            return "; set a user and password that etcd knows (lock.etcd.user, lock.etcd.password)";
+            return "; set a valid user and password (lock.etcd.user, lock.etcd.password)";
         }
         if (reason.contains("database space exceeded")) {
             return "; compact and defragment etcd, then run 'etcdctl alarm disarm'";

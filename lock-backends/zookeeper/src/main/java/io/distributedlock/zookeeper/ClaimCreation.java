@@ -94,7 +94,7 @@ final class ClaimCreation {
     /** If even the topmost parent cannot be created, the client's chroot must be missing. */
     private IOException missingChroot() {
         Connection connection = session.connection();
-        return new IOException("ZooKeeper at %s has no node '%s', below which this client works; create it: create %s"
+        return new IOException("ZooKeeper at %s has no node '%s', which is this client's chroot; create it: create %s"
                 .formatted(connection.address(), connection.chroot(), connection.chroot()));
     }
 }

@@ -22,7 +22,7 @@ final class FencingTokens {
             throw new IllegalStateException(
                     "Transaction 0x%x of ZooKeeper is beyond 0x%x: its tokens would not fit into 53 bits"
                                     .formatted(czxid, LockGrant.MAX_TOKEN / STRIDE)
-                            + "; the ensemble has elected too many leaders, move the locks to a new one");
+                            + "; the ensemble has had too many leader elections: move the locks to a new one");
         }
         return czxid * STRIDE;
     }

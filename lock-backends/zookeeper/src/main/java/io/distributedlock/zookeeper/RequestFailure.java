@@ -27,21 +27,21 @@ final class RequestFailure extends IOException {
     private static String fix(Code code) {
         return switch (code) {
             case NOAUTH ->
-                "; allow this client to create, read and delete nodes in the parents of the locks (setAcl),"
-                        + " and let all instances give their nodes the same ACL";
+                "; allow this client to create, read and delete nodes under the locks' parent nodes (setAcl),"
+                        + " and use the same ACL on all instances";
             case INVALIDACL ->
-                "; the client gives its nodes an ACL for users who are logged in, and is not:"
+                "; the client's ACL requires authentication, but the client is not authenticated:"
                         + " give it credentials or another ACLProvider";
             case AUTHFAILED, SESSIONCLOSEDREQUIRESASLAUTH -> "; the server does not accept the client's credentials";
             case NOTREADONLY ->
-                "; this server is cut off from its ensemble and can only be read (readonlymode.enabled):"
-                        + " bring back a majority of the servers";
+                "; this server is partitioned from its ensemble and is read-only (readonlymode.enabled):"
+                        + " restore a majority of the servers";
             case EPHEMERALONLOCALSESSION ->
-                "; this server gives clients local sessions, which cannot keep locks:"
+                "; this server gives clients local sessions, which cannot hold locks:"
                         + " set localSessionsUpgradingEnabled=true on all servers";
             case NOCHILDRENFOREPHEMERALS ->
-                "; the locks have a root that goes with its session: use another one (lock.zookeeper.root)";
-            case QUOTAEXCEEDED -> "; raise the quota of a node above (setquota) or take it away (delquota)";
+                "; the root of the locks is an ephemeral node: use another root (lock.zookeeper.root)";
+            case QUOTAEXCEEDED -> "; raise the quota of the ancestor node (setquota) or remove it (delquota)";
             case THROTTLEDOP -> "; the server is overloaded and drops requests";
             case UNIMPLEMENTED -> "; locks need ZooKeeper 3.5 or later";
             default -> "";

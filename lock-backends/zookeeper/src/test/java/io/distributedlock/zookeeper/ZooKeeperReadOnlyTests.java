@@ -48,10 +48,10 @@ class ZooKeeperReadOnlyTests {
 
                 assertThatThrownBy(() -> get(backend.check()))
                         .cause()
-                        .hasMessageContainingAll(READ_ONLY_MODE, "bring back a majority");
+                        .hasMessageContainingAll(READ_ONLY_MODE, "restore a majority");
                 assertThatThrownBy(() -> get(backend.acquire(claim)))
                         .cause()
-                        .hasMessageContaining("bring back a majority");
+                        .hasMessageContaining("restore a majority");
 
                 ensemble.restartServer(servers[1]);
                 await().atMost(Duration.ofSeconds(30))

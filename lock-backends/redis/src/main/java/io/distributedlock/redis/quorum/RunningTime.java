@@ -68,7 +68,7 @@ final class RunningTime {
     /** Returns the run id that the server generated at startup. */
     static String runId(String info) {
         return field(info, "run_id")
-                .orElseThrow(() -> new RedisException("INFO has no run_id: locks need it to notice a restart"));
+                .orElseThrow(() -> new RedisException("INFO has no run_id: locks need it to detect a restart"));
     }
 
     /** Returns the CPU time of the server's main thread, or zero if the server does not report it. */

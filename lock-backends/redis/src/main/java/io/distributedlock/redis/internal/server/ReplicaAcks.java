@@ -127,7 +127,7 @@ final class ReplicaAcks implements AutoCloseable {
                             .formatted(description, grant.name())));
         } else if (findings.replicas < required) {
             grant.confirmation.completeExceptionally(new RedisException(
-                    "%d replicas of %s had the grant of lock '%s' after %s, but min-replica-acks is %d: bring replicas back, or lower it"
+                    "%d replicas of %s had the grant of lock '%s' after %s, but min-replica-acks is %d: restore the replicas, or lower it"
                             .formatted(
                                     findings.replicas,
                                     description,
