@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("stores")
-@DisplayName("An etcd that asks for a user")
+@DisplayName("An etcd that requires authentication")
 class EtcdAccessTests {
 
     @RegisterExtension
@@ -34,7 +34,7 @@ class EtcdAccessTests {
             get(users.userAdd(bytes("root"), bytes("secret")));
             get(users.userGrantRole(bytes("root"), bytes("root")));
             get(users.roleAdd(bytes("locks")));
-            // All keys that begin with /locks/: 0 follows the slash.
+            // All keys with the prefix /locks/: '0' is the character after '/'.
             get(users.roleGrantPermission(
                     bytes("locks"), bytes("/locks/"), bytes("/locks0"), Permission.Type.READWRITE));
             get(users.userAdd(bytes("shop"), bytes("secret")));

@@ -59,10 +59,10 @@ class EtcdClaimTests {
     @Test
     @DisplayName("gets nothing from a key that has outlived its etcd lease")
     void keyOutlivesItsLease() throws Exception {
-        // With so short a lease, every call asks etcd whether the etcd lease still exists.
+        // With such a short lease, every call checks that the etcd lease still exists.
         LockClaim claim = claim().withLeaseTime(Duration.ofMillis(1));
         LockGrant first = get(backend.acquire(claim)).orElseThrow();
-        // etcd ends a lease a little before it deletes the keys. Detaching the key makes that moment last.
+        // etcd expires a lease shortly before it deletes the keys. Detaching the key prolongs that state.
         KeyValue key = onlyKey();
         get(client.getKVClient().put(key.getKey(), key.getValue()));
         get(client.getLeaseClient().revoke(key.getLease()));

@@ -62,7 +62,7 @@ class EtcdFixture implements BackendFixture {
         return keys(locks.of(name)).get(place).getLease();
     }
 
-    /** The instance loses all that it has. */
+    /** Revokes the instance's etcd lease, which deletes all its claim keys. */
     void revoke(long lease) throws Exception {
         inspector.getLeaseClient().revoke(lease).get(5, TimeUnit.SECONDS);
     }

@@ -51,7 +51,7 @@ class EtcdRequestTests {
         @Override
         public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
             String name = method.getBareMethodName();
-            if (!"LeaseKeepAlive".equals(name)) { // by time, not by lock
+            if (!"LeaseKeepAlive".equals(name)) { // sent periodically, not per lock
                 requests.merge(String.valueOf(name), 1, Integer::sum);
             }
             return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
@@ -127,7 +127,7 @@ class EtcdRequestTests {
     }
 
     @Test
-    @DisplayName("in a long queue concern only the claims right before, and keep the order")
+    @DisplayName("in a long queue involve only the claims directly ahead, and keep the order")
     void longQueue() throws Exception {
         List<LockClaim> before = Stream.generate(() -> claim("long")).limit(20).toList();
         List<CompletableFuture<Optional<LockGrant>>> grants = new ArrayList<>();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Jobs that do not wait for their lock start when the server is back. */
+/** Jobs without a wait time run as soon as the server has restarted. */
 @Tag("faults")
 @DisplayName("After a restart of etcd")
 class EtcdRestartTests {
@@ -26,22 +26,22 @@ class EtcdRestartTests {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 3, 8})
-    @DisplayName("no job fails, however many seconds it was away")
-    void noJobFailsAfterARestart(int secondsAway) {
+    @DisplayName("no job fails, however long it was down")
+    void noJobFailsAfterARestart(int secondsDown) {
         try (EtcdLockBackend backend = new EtcdLockBackend(
                         Client.builder().endpoints(etcd.urls().get(0)), "/locks", "restart", Duration.ofSeconds(15));
                 LockEngine engine = LockEngine.builder(backend).build()) {
             run(engine, 1);
 
             etcd.kill(0);
-            run(engine, secondsAway);
+            run(engine, secondsDown);
             etcd.start(0);
 
             assertThat(run(engine, 10)).isEmpty();
         }
     }
 
-    /** Starts a job each second. Returns why some did not run. */
+    /** Starts one job per second, and returns the failures. */
     private static List<Exception> run(LockEngine engine, int jobs) {
         List<Exception> failures = new ArrayList<>();
         for (int i = 0; i < jobs; i++) {

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
-/** A backend whose replies a test waits for. */
+/** A blocking wrapper around a backend. */
 record Client(JdbcLockBackend backend) implements AutoCloseable {
 
     static final Duration LEASE = Duration.ofSeconds(3);
@@ -39,8 +39,8 @@ record Client(JdbcLockBackend backend) implements AutoCloseable {
         return acquire(claim(name)).orElseThrow();
     }
 
-    /** Asks again after errors, as the engine does. */
-    LockGrant acquireAtLast(String name) {
+    /** Retries after errors, as the engine does. */
+    LockGrant acquireWithRetries(String name) {
         LockClaim claim = claim(name);
         return await().atMost(Duration.ofSeconds(30))
                 .ignoreExceptions()

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Another function is found before the server's own {@code clock_timestamp()}. */
+/** Shifts the database's clock with a function that shadows the built-in {@code clock_timestamp()}. */
 @Tag("stores")
 class DatabaseClockTests {
 

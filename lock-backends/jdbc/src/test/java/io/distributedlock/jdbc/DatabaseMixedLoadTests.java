@@ -36,8 +36,8 @@ class DatabaseMixedLoadTests {
         }
     }
 
-    /** Claims that wait poll every 50 ms or later: fewer turns take as long. */
-    abstract static class ContractWithoutMessages extends Contract {
+    /** Runs fewer turns, because waiting claims poll at intervals of 50 ms or more. */
+    abstract static class PollingContract extends Contract {
 
         @Override
         public int turns() {
@@ -58,7 +58,7 @@ class DatabaseMixedLoadTests {
     }
 
     @Nested
-    class OnMariaDb extends ContractWithoutMessages {
+    class OnMariaDb extends PollingContract {
 
         @RegisterExtension
         static final MariaDbServerExtension mariaDb = MariaDbServerExtension.any();
@@ -70,7 +70,7 @@ class DatabaseMixedLoadTests {
     }
 
     @Nested
-    class OnMySql extends ContractWithoutMessages {
+    class OnMySql extends PollingContract {
 
         @RegisterExtension
         static final MySqlServerExtension mySql = MySqlServerExtension.any();
@@ -82,7 +82,7 @@ class DatabaseMixedLoadTests {
     }
 
     @Nested
-    class OnH2 extends ContractWithoutMessages {
+    class OnH2 extends PollingContract {
 
         private static Server server;
 

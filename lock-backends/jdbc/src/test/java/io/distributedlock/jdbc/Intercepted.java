@@ -4,7 +4,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 
-/** Connections whose methods wait or do nothing. */
+/** Proxies for connections whose methods a test can block or skip. */
 final class Intercepted {
 
     private Intercepted() {}

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
-/** Two clients of a database, in a namespace of their own. */
+/** Two clients of a database, in a dedicated namespace. */
 class JdbcFixture implements BackendFixture {
 
     private final String namespace = "test-" + UUID.randomUUID();

@@ -64,7 +64,7 @@ class JdbcLockBackendTests {
     }
 
     @Test
-    void tellsHowTheDatabaseIs() throws Exception {
+    void reportsTheStatusOfTheDatabase() throws Exception {
         BackendStatus status = backend.check().get(30, TimeUnit.SECONDS);
 
         assertThat(status.clockDifference()).isBetween(Duration.ofSeconds(-30), Duration.ofSeconds(30));

@@ -18,9 +18,9 @@ class MariaDbClockTests {
     @RegisterExtension
     static final MariaDbServerExtension mariaDb = MariaDbServerExtension.own();
 
-    /** The server runs in the time zone of Berlin, where the clocks show half past two twice on this day. */
+    /** The server runs in Berlin's time zone, where 02:30 occurs twice on this day. */
     @Test
-    void clockGoesOnWhenSummerTimeEnds() throws SQLException {
+    void clockAdvancesWhenDaylightSavingTimeEnds() throws SQLException {
         Instant summer = Instant.parse("2026-10-25T00:30:00Z");
 
         assertThat(clockAt(summer)).isEqualTo(summer.getEpochSecond() * 1_000_000);

@@ -74,7 +74,7 @@ class PoolerTests {
         }
     }
 
-    /** So many connections of the server are used. */
+    /** Reads the settings in {@code count} concurrent transactions, each of which occupies a server connection. */
     private static List<String> settingsOfTransactionsAtTheSameTime(TestDatabase database, int count)
             throws SQLException {
         List<Connection> open = new ArrayList<>();

@@ -23,25 +23,25 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A database that refuses what locks need. */
+/** A database that rejects the statements that locks need. */
 @Tag("stores")
 class RefusalTests {
 
     abstract static class Contract {
 
-        private static final List<String> RIGHTS = List.of("select", "insert", "update", "delete");
+        private static final List<String> PRIVILEGES = List.of("select", "insert", "update", "delete");
 
         abstract TestDatabase database();
 
-        /** As a new user without any privileges on tables. */
+        /** Returns the database as a new user without table privileges. */
         abstract TestDatabase asUser(String user) throws SQLException;
 
-        /** As this user, while the server takes no writes. */
+        /** Makes the server read-only, and returns the database as this user. */
         abstract TestDatabase readOnly(String user) throws SQLException;
 
-        private TestDatabase asUserWith(String user, List<String> rights) throws SQLException {
+        private TestDatabase asUserWith(String user, List<String> privileges) throws SQLException {
             TestDatabase limited = asUser(user);
-            database().execute("grant " + String.join(", ", rights) + " on " + TestDatabase.TABLE + " to " + user);
+            database().execute("grant " + String.join(", ", privileges) + " on " + TestDatabase.TABLE + " to " + user);
             return limited;
         }
 
@@ -53,7 +53,7 @@ class RefusalTests {
         @ParameterizedTest
         @ValueSource(strings = {"select", "insert", "update", "delete"})
         void checkNamesThePrivilegesIfOneIsMissing(String missing) throws Exception {
-            List<String> others = new ArrayList<>(RIGHTS);
+            List<String> others = new ArrayList<>(PRIVILEGES);
             others.remove(missing);
 
             try (Client client = Client.of(asUserWith("no_" + missing, others))) {
@@ -66,7 +66,7 @@ class RefusalTests {
 
         @Test
         void thesePrivilegesAreEnough() throws Exception {
-            try (Client client = Client.of(asUserWith("has_all", RIGHTS))) {
+            try (Client client = Client.of(asUserWith("has_all", PRIVILEGES))) {
                 assertThat(client.check().findings()).isEmpty();
                 assertThat(client.release(client.acquire("a"))).isTrue();
                 client.backend().deleteUnused(Duration.ofSeconds(-1));
@@ -86,7 +86,7 @@ class RefusalTests {
 
         @Test
         void readOnlyServerIsNamed() throws Exception {
-            asUserWith("reader", RIGHTS);
+            asUserWith("reader", PRIVILEGES);
             try (Client client = Client.of(readOnly("reader"))) {
                 assertThatThrownBy(client::check)
                         .cause()
@@ -117,7 +117,7 @@ class RefusalTests {
             return new TestDatabase(postgres.url().replace("user=test", "user=" + user));
         }
 
-        /** A replica answers with the same error. */
+        /** A replica returns the same error. */
         @Override
         TestDatabase readOnly(String user) throws SQLException {
             database().execute("alter role " + user + " set default_transaction_read_only = on");
@@ -132,7 +132,7 @@ class RefusalTests {
         static final MariaDbServerExtension mariaDb = MariaDbServerExtension.own();
 
         @AfterEach
-        void takeWritesAgain() throws SQLException {
+        void allowWritesAgain() throws SQLException {
             database().execute("set global read_only = off");
         }
 
@@ -166,7 +166,7 @@ class RefusalTests {
         static final MySqlServerExtension mySql = MySqlServerExtension.own();
 
         @AfterEach
-        void takeWritesAgain() throws SQLException {
+        void allowWritesAgain() throws SQLException {
             database().execute("set global read_only = off");
             database().execute("set global binlog_format = 'ROW'");
         }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Calls that do not wait for a lock find a database that is there, on connections that are not. */
+/** Calls without a wait time succeed when the database is up but the backend's connections are dead. */
 @Tag("faults")
 @Tag("stores")
 @DisplayName("After a restart of the database")
@@ -35,7 +35,7 @@ class RestartTests {
 
     abstract static class Contract {
 
-        /** Some for each thread of the backend. */
+        /** Enough names to use every thread of the backend. */
         private static final List<String> JOBS = List.of("a", "b", "c", "d");
 
         private JdbcLockBackend backend;
@@ -45,7 +45,7 @@ class RestartTests {
 
         abstract void restart() throws IOException;
 
-        /** Ends all connections but its own. */
+        /** Terminates all other connections. */
         abstract void endConnections() throws SQLException;
 
         @BeforeEach
@@ -65,8 +65,8 @@ class RestartTests {
         @ParameterizedTest(name = "{0} s later")
         @ValueSource(ints = {0, 3})
         void noJobFails(int seconds) throws Exception {
-            AtomicBoolean over = new AtomicBoolean();
-            CompletableFuture<Void> others = CompletableFuture.runAsync(() -> useAnotherLockUntil(over));
+            AtomicBoolean done = new AtomicBoolean();
+            CompletableFuture<Void> others = CompletableFuture.runAsync(() -> useAnotherLockUntil(done));
             Lease held = locks.acquire(LockRequest.of("held"));
 
             restart();
@@ -75,7 +75,7 @@ class RestartTests {
             runJobs();
             assertThat(held.isHeld()).isTrue();
             held.close();
-            over.set(true);
+            done.set(true);
             others.join();
         }
 
@@ -97,8 +97,8 @@ class RestartTests {
             }
         }
 
-        private void useAnotherLockUntil(AtomicBoolean over) {
-            while (!over.get()) {
+        private void useAnotherLockUntil(AtomicBoolean done) {
+            while (!done.get()) {
                 try (Lease lease = locks.acquire(LockRequest.of("light load"))) {
                     LockSupport.parkNanos(50_000_000);
                 } catch (LockException down) {

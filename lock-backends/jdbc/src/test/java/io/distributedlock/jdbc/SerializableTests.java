@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A pooler may forget the isolation level that the locks have set. */
+/** A pooler may discard the isolation level that the backend has set. */
 @Tag("stores")
 class SerializableTests {
 
@@ -24,7 +24,7 @@ class SerializableTests {
     private final Occupancy occupancy = Occupancy.ofThisProcess();
 
     @Test
-    void serializationErrorsAreRepeated() {
+    void serializationErrorsAreRetried() {
         new TestDatabase(postgres.url()).createTable();
         DataSource database = Intercepted.of(
                 DataSource.class,

@@ -66,7 +66,7 @@ class ServerContractTests {
         }
     }
 
-    /** As its administrators and its clients may set it. */
+    /** Uses non-default settings that an administrator or a client may choose. */
     @Nested
     class OnMySqlWithOtherSettings extends LockBackendContract {
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A server that hangs accepts connections and then says nothing, also when another one has taken over its address. */
+/** A hung server accepts connections but never replies, even after another server has taken over its address. */
 @Tag("stores")
 class SilentDatabaseTests {
 

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Tag("faults")
 @Tag("stores")
-@Isolated("kills servers, which need the processors to start again")
+@Isolated("kills servers, which need CPU time to restart")
 class StormTests {
 
     abstract static class Contract {
@@ -53,7 +53,7 @@ class StormTests {
         private final HistoryChecker history = new HistoryChecker();
         private final long seed = Long.getLong("storm.seed", 1);
         private final Random random = new Random(seed);
-        private volatile boolean over;
+        private volatile boolean done;
 
         abstract TestDatabase database();
 
@@ -61,7 +61,7 @@ class StormTests {
 
         abstract void startServer() throws Exception;
 
-        /** One application behind a network of its own. */
+        /** One application instance with a separate network path. */
         private final class Instance implements AutoCloseable {
 
             private final TcpProxy network;
@@ -86,19 +86,22 @@ class StormTests {
             }
 
             private void work(Random choices) {
-                while (!over) {
+                while (!done) {
                     String name = "name-" + choices.nextInt(NAMES);
                     try (Lease lease = locks.acquire(LockRequest.of(name))) {
                         long longest = choices.nextInt(ONE_LONG_HOLD_IN) == 0 ? LEASE.toNanos() : 2_000_000;
                         long end = System.nanoTime() + choices.nextLong(longest);
-                        hold(name, lease, () -> !over && System.nanoTime() - end < 0);
+                        hold(name, lease, () -> !done && System.nanoTime() - end < 0);
                     } catch (LockException refused) {
                         LockSupport.parkNanos(1_000_000);
                     }
                 }
             }
 
-            /** Holds a lock until it was renewed, and then without a network, while the other instances compete for it. */
+            /**
+             * Holds a lock until it has been renewed, then loses the network while the other instances compete for the
+             * lock.
+             */
             void holdUntilExpiry() {
                 try (Lease lease = locks.acquire(LockRequest.of("name-0").waitTime(Duration.ofMinutes(1)))) {
                     long renewed = System.nanoTime() + LEASE.toNanos() / 2;
@@ -113,7 +116,7 @@ class StormTests {
                 }
             }
 
-            /** Records for how long the holder could rely on the lease: if it is lost, up to its last known deadline. */
+            /** Records how long the holder could rely on the lease: up to its last known deadline if it is lost. */
             private void hold(String name, Lease lease, BooleanSupplier goOn) {
                 long from = System.nanoTime();
                 long deadline = from;
@@ -164,13 +167,13 @@ class StormTests {
                     strike(instances.get(random.nextInt(INSTANCES)));
                     pass(Duration.ofMillis(200 + random.nextInt(1_500)));
                 }
-                over = true;
+                done = true;
                 for (Instance instance : instances) {
                     instance.awaitEnd();
                 }
                 awaitFreeLocks();
             } finally {
-                over = true;
+                done = true;
                 history.verify(); // a violation takes precedence over a timeout
             }
 
@@ -202,7 +205,7 @@ class StormTests {
             }
         }
 
-        /** Lets time pass: there is no event to wait for. */
+        /** Sleeps, because there is no event to wait for. */
         private static void pass(Duration time) {
             await().timeout(time.plusSeconds(10)).pollDelay(time).until(() -> true);
         }

@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.logging.Logger;
 import javax.sql.DataSource;
 
-/** Opens a connection each time, as the driver does. */
+/** An unpooled data source: each call opens a new connection. */
 record TestDatabase(String url) implements DataSource {
 
     static final String TABLE = "distributed_lock";
@@ -45,7 +45,7 @@ record TestDatabase(String url) implements DataSource {
         }
     }
 
-    /** Ends all connections of a MySQL or MariaDB but its own. */
+    /** Terminates all other connections to a MySQL or MariaDB server. */
     void endMySqlConnections() throws SQLException {
         try (Connection connection = getConnection();
                 Statement all = connection.createStatement();

@@ -31,8 +31,8 @@ class UpkeepTests {
 
     abstract static class Contract extends LockTableContract {
 
-        /** A statement after which commits are written later, or at once again. */
-        abstract String forgetCommits(boolean forget);
+        /** Returns a statement that turns asynchronous commits on or off. */
+        abstract String asynchronousCommits(boolean enabled);
 
         int count(String what) throws SQLException {
             try (Connection connection = database().getConnection();
@@ -43,7 +43,7 @@ class UpkeepTests {
             }
         }
 
-        /** The names are those of one connection, so one statement renews them. */
+        /** These names share one connection, so one statement renews them. */
         @Test
         void renewalTellsWhichOfItsRowsItDidNotChange() throws Exception {
             try (Client client = Client.of(database());
@@ -61,15 +61,15 @@ class UpkeepTests {
         }
 
         @Test
-        void serverThatForgetsCommitsIsReported() throws Exception {
-            database().execute(forgetCommits(true));
+        void serverThatMayLoseCommitsIsReported() throws Exception {
+            database().execute(asynchronousCommits(true));
             try (Client client = Client.of(database())) {
                 assertThat(client.check().findings())
                         .singleElement()
                         .asString()
                         .contains("after a crash", "_commit to");
             } finally {
-                database().execute(forgetCommits(false));
+                database().execute(asynchronousCommits(false));
             }
             try (Client client = Client.of(database())) {
                 assertThat(client.check().findings()).isEmpty();
@@ -80,8 +80,8 @@ class UpkeepTests {
     abstract static class InnoDbContract extends Contract {
 
         @Override
-        String forgetCommits(boolean forget) {
-            return "set global innodb_flush_log_at_trx_commit = " + (forget ? 0 : 2);
+        String asynchronousCommits(boolean enabled) {
+            return "set global innodb_flush_log_at_trx_commit = " + (enabled ? 0 : 2);
         }
     }
 
@@ -97,8 +97,8 @@ class UpkeepTests {
         }
 
         @Override
-        String forgetCommits(boolean forget) {
-            return "alter role current_user set synchronous_commit = " + (forget ? "off" : "on");
+        String asynchronousCommits(boolean enabled) {
+            return "alter role current_user set synchronous_commit = " + (enabled ? "off" : "on");
         }
 
         @Test
@@ -107,14 +107,14 @@ class UpkeepTests {
             manual.setAutoCommit(false);
             DataSource source = (DataSource) Proxy.newProxyInstance(
                     getClass().getClassLoader(), new Class<?>[] {DataSource.class}, (proxy, method, none) -> manual);
-            CompletableFuture<String> heard = new CompletableFuture<>();
+            CompletableFuture<String> received = new CompletableFuture<>();
             try (PostgresNotifications notifications =
-                    new PostgresNotifications(new ConnectionSource(source), "channel", heard::complete)) {
+                    new PostgresNotifications(new ConnectionSource(source), "channel", received::complete)) {
                 await().atMost(Duration.ofMinutes(1)).until(notifications::isListening);
 
                 database().execute("notify channel, 'holder'");
 
-                assertThat(heard.get(30, TimeUnit.SECONDS)).isEqualTo("holder");
+                assertThat(received.get(30, TimeUnit.SECONDS)).isEqualTo("holder");
             }
         }
     }
@@ -137,13 +137,15 @@ class UpkeepTests {
         @RegisterExtension
         static final MySqlServerExtension mySql = MySqlServerExtension.own();
 
-        /** With this option, some versions of the driver return a key for each statement of a batch, changed or not. */
+        /**
+         * With this option, some driver versions return a key for each statement of a batch, even if it changed no row.
+         */
         @Override
         TestDatabase database() {
             return new TestDatabase(mySql.url() + "&rewriteBatchedStatements=true");
         }
 
-        /** The names are those of one connection. */
+        /** These names share one connection. */
         @Test
         void commitsThatWaitForAReplicaGrantNothingAndDoNotPileUp() throws Exception {
             database().execute("install plugin rpl_semi_sync_source soname 'semisync_source.so'");
@@ -162,7 +164,7 @@ class UpkeepTests {
                     database().execute("set global rpl_semi_sync_source_enabled = 0");
                 }
 
-                client.acquireAtLast("g");
+                client.acquireWithRetries("g");
             }
         }
     }

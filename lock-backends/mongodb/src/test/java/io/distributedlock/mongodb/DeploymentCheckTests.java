@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The findings for each shape of a deployment. MongoReplicaSetTests reads the same from real servers. */
+/** The findings for each deployment topology. MongoReplicaSetTests checks them against real servers. */
 class DeploymentCheckTests {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
-    /** @param members a letter each: with data, arbiter, late (delayed), not voting */
+    /** @param members one letter per member: with data, arbiter, late (delayed), not voting */
     private static List<String> findings(String members, int electionMillis, Duration leaseTime) {
         List<Document> list = members.chars()
                 .mapToObj(kind -> new Document("arbiterOnly", kind == 'a')

@@ -17,13 +17,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("stores")
-@DisplayName("A MongoDB that asks for a user")
+@DisplayName("A MongoDB that requires authentication")
 class MongoAccessTests {
 
     @RegisterExtension
     static final MongoDbServerExtension mongoDb = MongoDbServerExtension.standalone("--auth");
 
-    /** The first user can be created without one. */
+    /** The first user can be created without authentication. */
     @BeforeAll
     static void createUsers() {
         try (MongoClient client = MongoClients.create(mongoDb.url())) {

@@ -20,7 +20,7 @@ import java.util.UUID;
 import org.bson.Document;
 import org.bson.conversions.Bson;
 
-/** Two clients of a server, the first behind a proxy, in a namespace of their own. */
+/** Two clients of a server, the first behind a proxy, in a dedicated namespace. */
 class MongoFixture implements BackendFixture {
 
     static final String DATABASE = "test";

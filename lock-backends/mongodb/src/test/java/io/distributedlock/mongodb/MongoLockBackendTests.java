@@ -64,7 +64,7 @@ class MongoLockBackendTests {
     }
 
     @Test
-    @DisplayName("passes locks on, and health advises a replica set")
+    @DisplayName("hands locks off, and health advises a replica set")
     void locksPass() throws Exception {
         try (MongoLockBackend other = backend("shop");
                 LockEngine one = LockEngine.builder(shop).build();
@@ -113,7 +113,7 @@ class MongoLockBackendTests {
     }
 
     @Test
-    @DisplayName("loses the documents of locks that nobody has used for an hour")
+    @DisplayName("deletes the documents of locks that were unused for an hour")
     void unusedLocksAreDeleted() {
         try (LockEngine locks = LockEngine.builder(shop).build()) {
             locks.acquire(LockRequest.of("old")).close();

@@ -194,10 +194,10 @@ class MongoReplicaSetTests {
     @DisplayName("have one holder at a time while primaries step down between write and reply")
     void primariesStepDown() {
         HistoryChecker history = new HistoryChecker();
-        AtomicBoolean over = new AtomicBoolean();
+        AtomicBoolean done = new AtomicBoolean();
         List<CompletableFuture<Void>> workers = Stream.of(one, one, two, two)
                 .map(locks -> CompletableFuture.runAsync(() -> {
-                    while (!over.get()) {
+                    while (!done.get()) {
                         try (Lease lease = locks.acquire(LockRequest.of("contended"))) {
                             hold(lease, history, () -> LockSupport.parkNanos(5_000_000));
                         } catch (LockException unavailable) {
@@ -224,7 +224,7 @@ class MongoReplicaSetTests {
                 }
             }
         } finally {
-            over.set(true);
+            done.set(true);
             history.verify(); // a violation takes precedence over a timeout
         }
 
@@ -246,7 +246,7 @@ class MongoReplicaSetTests {
         try {
             admin(new Document("replSetStepDown", 2).append("force", true));
         } catch (MongoException connectionClosed) {
-            // It may close those that it has.
+            // A primary may close its connections when it steps down.
         }
     }
 

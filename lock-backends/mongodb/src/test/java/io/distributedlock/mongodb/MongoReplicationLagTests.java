@@ -83,7 +83,7 @@ class MongoReplicationLagTests {
                 .orElseThrow();
     }
 
-    /** A batch that is already on its way may still be replicated, so this returns only when a write has timed out. */
+    /** A batch that is already in flight may still be replicated, so this returns only when a write has timed out. */
     private static void stopReplication(MongoClient secondary, MongoCollection<Document> documents) {
         failPoint(secondary, "alwaysOn");
         MongoCollection<Document> probe =

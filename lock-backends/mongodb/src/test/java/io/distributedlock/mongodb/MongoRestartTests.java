@@ -47,7 +47,7 @@ class MongoRestartTests {
     }
 
     @Test
-    @DisplayName("no job fails that starts when it takes writes again")
+    @DisplayName("no job fails that starts once it accepts writes again")
     void noJobFails() {
         LockRequest job = LockRequest.of("job").waitTime(Duration.ZERO);
         try (MongoClient client = MongoClients.create(mongoDb.url());

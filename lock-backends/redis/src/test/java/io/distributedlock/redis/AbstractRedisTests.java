@@ -9,7 +9,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Tests on a server of their class, which they may pause, kill and configure. Each has a namespace of its own. */
+/** Tests with one server per class, which they may pause, kill and reconfigure. Each test has a separate namespace. */
 public abstract class AbstractRedisTests extends ClosingTests {
 
     @RegisterExtension
@@ -23,7 +23,7 @@ public abstract class AbstractRedisTests extends ClosingTests {
         redis = closedAfterTheTest(new Redis(server.uri()));
     }
 
-    /** Asks, and returns when the claim is in the queue. */
+    /** Starts an acquire, and returns once the claim is queued. */
     protected final CompletableFuture<Optional<LockGrant>> queued(
             Function<LockClaim, CompletableFuture<Optional<LockGrant>>> acquire, LockClaim claim) {
         return redis.stored.queued(acquire, claim);

@@ -10,7 +10,9 @@ import org.junit.jupiter.api.Test;
 
 class ClaimStateTests {
 
-    /** Any values: nanoTime readings may be negative and may overflow, and the store's clock may differ from ours. */
+    /**
+     * Arbitrary values: nanoTime readings may be negative and may overflow, and the store's clock may differ from ours.
+     */
     private final long t0 = Long.MAX_VALUE - 1_000_000_000L;
 
     private final long storeMicros = 1_800_000_000_000_000L;
@@ -95,7 +97,7 @@ class ClaimStateTests {
         queued(at(100), 1_000);
         claim.reconnected();
 
-        // By the answer of the server before, whose clock was ahead, this lease would be new.
+        // Judged by the reply of the previous server, whose clock was ahead, this lease would be new.
         assertThat(claim.received(message(3_900), at(3_001))).isEmpty();
         queued(at(3_000), 6_500);
         assertThat(claim.overtook(at(3_005))).isEmpty();
@@ -125,7 +127,7 @@ class ClaimStateTests {
         assertThat(claim.queued(taken(InQueue.SAME, 2_000))).isFalse();
         assertThat(claim.queued(taken(InQueue.NEW, 3_000))).isTrue();
 
-        // A server that was restarted knows of none.
+        // A restarted server has no queued claims.
         claim.reconnected();
         assertThat(claim.queued(taken(InQueue.NEW, 4_000))).isFalse();
     }

@@ -1,6 +1,6 @@
 package io.distributedlock.redis;
 
-/** Whose client a backend uses: its own, or one that reconnects and repeats commands, as applications have. */
+/** The client that a backend uses: a dedicated one, or an application's, which reconnects and resends commands. */
 public enum ClientKind {
     OF_THE_BACKEND,
     OF_THE_APPLICATION;

@@ -14,16 +14,16 @@ import org.junit.jupiter.api.AfterEach;
 /** Tests that close what they open. */
 public abstract class ClosingTests {
 
-    /** Does not run out in a test. */
+    /** A duration that never expires during a test. */
     protected static final Duration LONG = Duration.ofSeconds(60);
 
-    /** Limits the wait for what comes at once, however busy the machine is. */
-    protected static final Duration PATIENCE = Duration.ofSeconds(20);
+    /** The timeout for results that are expected immediately, with room for a busy machine. */
+    protected static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
 
     static {
-        Awaitility.setDefaultTimeout(PATIENCE);
+        Awaitility.setDefaultTimeout(TIMEOUT);
         Awaitility.setDefaultPollInterval(Duration.ofMillis(10));
     }
 
@@ -34,13 +34,13 @@ public abstract class ClosingTests {
         }
     }
 
-    /** Closes the last one first. */
+    /** Registers a resource to close after the test. Resources are closed in reverse order. */
     protected final <T extends AutoCloseable> T closedAfterTheTest(T made) {
         opened.push(made);
         return made;
     }
 
-    /** Asks, and returns the grant. */
+    /** Acquires the lock, and returns the grant. */
     protected static LockGrant held(
             Function<LockClaim, CompletableFuture<Optional<LockGrant>>> acquire, LockClaim claim) {
         return acquire.apply(claim).join().orElseThrow();
@@ -49,14 +49,14 @@ public abstract class ClosingTests {
     /** Repeats an assertion for this long, and fails at its first violation. Awaitility's {@code during} would start over. */
     protected static void assertThroughout(Duration time, Runnable assertion) {
         long end = System.nanoTime() + time.toNanos();
-        Awaitility.await().timeout(time.plus(PATIENCE)).until(() -> {
+        Awaitility.await().timeout(time.plus(TIMEOUT)).until(() -> {
             assertion.run();
             return System.nanoTime() - end >= 0;
         });
     }
 
-    /** Lets real time pass: leases end by the clock of the server, which no test can move. */
+    /** Sleeps, because leases expire by the server's clock, which tests cannot advance. */
     protected static void pass(Duration time) {
-        Awaitility.await().timeout(time.plus(PATIENCE)).pollDelay(time).until(() -> true);
+        Awaitility.await().timeout(time.plus(TIMEOUT)).pollDelay(time).until(() -> true);
     }
 }

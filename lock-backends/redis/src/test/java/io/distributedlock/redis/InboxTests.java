@@ -18,7 +18,7 @@ class InboxTests extends AbstractRedisTests {
 
     private final AtomicInteger opened = new AtomicInteger();
 
-    /** Claims that wait for as long as the test lasts. */
+    /** Simulates claims that wait throughout the test. */
     private final Inbox.Listener claims = new Inbox.Listener() {
 
         @Override
@@ -40,7 +40,7 @@ class InboxTests extends AbstractRedisTests {
 
     @Test
     @Tag("faults")
-    void aSubscriptionThatDiedWithoutASignIsReplaced() throws IOException {
+    void aSubscriptionThatDiedSilentlyIsReplaced() throws IOException {
         TcpProxy proxy = closedAfterTheTest(new TcpProxy(redis.uri.getPort()));
         ConnectionProvider provider =
                 closedAfterTheTest(ConnectionProvider.own(RedisURI.create("127.0.0.1", proxy.port())));

@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** What the namespace of a test has in Redis, read past the backends. */
+/** Reads the keys of a test's namespace directly from Redis, bypassing the backends. */
 public final class Keyspace {
 
     private final String namespace;
     private final LockKeys keys;
     private final RedisClusterAsyncCommands<String, String> commands;
 
-    /** @param commands to one server, or to those of a Cluster */
+    /** @param commands the commands of a single server or of a Cluster */
     Keyspace(String namespace, RedisClusterAsyncCommands<String, String> commands) {
         this.namespace = namespace;
         this.keys = new LockKeys(namespace);
@@ -32,7 +32,7 @@ public final class Keyspace {
         return future.toCompletableFuture().join();
     }
 
-    /** Returns nothing also for a name that is kept without a holder. */
+    /** Returns empty if the lock is free, or is kept without a holder. */
     Optional<String> holderOf(String name) {
         return Optional.ofNullable(reply(commands.get(keys.lock(name))))
                 .map(lock -> lock.substring(0, lock.indexOf(' ')))
@@ -48,7 +48,7 @@ public final class Keyspace {
                 .anyMatch(waiting -> waiting.startsWith(claim.holder() + " "));
     }
 
-    /** Asks, and returns when the claim is in the queue. */
+    /** Starts an acquire, and returns once the claim is queued. */
     CompletableFuture<Optional<LockGrant>> queued(
             Function<LockClaim, CompletableFuture<Optional<LockGrant>>> acquire, LockClaim claim) {
         CompletableFuture<Optional<LockGrant>> asked = acquire.apply(claim);

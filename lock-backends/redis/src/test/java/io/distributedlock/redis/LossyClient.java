@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** A backend whose messages a test may lose or delay. */
+/** A backend whose notifications a test can drop or delay. */
 final class LossyClient implements AutoCloseable {
 
-    /** Delivers a message to the inbox, now, later or never. */
-    interface Postman {
+    /** Delivers a message to the inbox, delays it or drops it. */
+    interface Delivery {
         void deliver(String message, Consumer<String> inbox);
     }
 
@@ -24,7 +24,7 @@ final class LossyClient implements AutoCloseable {
     final LockScripts scripts;
     final RedisServers server;
     final String channel;
-    private volatile Postman postman = (message, inbox) -> inbox.accept(message);
+    private volatile Delivery delivery = (message, inbox) -> inbox.accept(message);
 
     LossyClient(Redis redis) {
         String description = "Redis at " + redis.uri;
@@ -41,7 +41,7 @@ final class LossyClient implements AutoCloseable {
 
     private RedisServers lossy(RedisServers real) {
         Subscription.Source source = (inbox, messages, lost) ->
-                real.subscriptions().open(inbox, message -> postman.deliver(message, messages), lost);
+                real.subscriptions().open(inbox, message -> delivery.deliver(message, messages), lost);
         return (RedisServers) Proxy.newProxyInstance(
                 RedisServers.class.getClassLoader(),
                 new Class<?>[] {RedisServers.class},
@@ -49,8 +49,8 @@ final class LossyClient implements AutoCloseable {
                         method.getName().equals("subscriptions") ? source : method.invoke(real, arguments));
     }
 
-    void postman(Postman next) {
-        postman = next;
+    void delivery(Delivery next) {
+        delivery = next;
     }
 
     CompletableFuture<Optional<LockGrant>> acquire(LockClaim claim) {
@@ -61,7 +61,7 @@ final class LossyClient implements AutoCloseable {
         return backend.release(claim, Duration.ZERO);
     }
 
-    /** Runs the acquire script once, as a client that repeats it after a reconnect. */
+    /** Runs the acquire script once, like a client that resends it after a reconnect. */
     CompletableFuture<AcquireReply> replay(LockClaim claim, String inbox) {
         return scripts.acquire(claim, QueueMember.of(claim, inbox), claim.waitTime(), claim::waitTime);
     }

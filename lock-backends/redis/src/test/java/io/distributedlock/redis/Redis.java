@@ -21,7 +21,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** A namespace in a real server: builds backends for it, and reads past them. */
+/** A namespace in a real server. Builds backends for it, and reads its keys directly. */
 public final class Redis implements AutoCloseable {
 
     /** Shared by all tests: starting threads takes longer than most tests. */
@@ -65,7 +65,7 @@ public final class Redis implements AutoCloseable {
                 .build();
     }
 
-    /** On a client with the default options of applications: it reconnects and repeats commands. */
+    /** Builds a backend on a client with an application's default options, which reconnects and resends commands. */
     public RedisLockBackend backendOfApplication() {
         return RedisLockBackend.builder(() -> client, uri.toString())
                 .namespace(namespace)
@@ -73,15 +73,15 @@ public final class Redis implements AutoCloseable {
                 .build();
     }
 
-    /** For backends built from now on. */
+    /** Applies to backends that are built afterwards. */
     public Redis minReplicaAcks(int value) {
         minReplicaAcks = value;
         return this;
     }
 
-    /** Replicates the other server from now on. */
+    /** Makes this server a replica of the other. */
     public void follow(Redis master) {
-        master.commands.configSet("repl-diskless-sync-delay", "0"); // it waits 5 s for further replicas
+        master.commands.configSet("repl-diskless-sync-delay", "0"); // the default waits 5 s for more replicas
         commands.replicaof(master.uri.getHost(), master.uri.getPort());
         await().atMost(Duration.ofSeconds(20)).until(() -> master.commands.waitForReplication(1, 100) == 1);
     }
@@ -90,7 +90,7 @@ public final class Redis implements AutoCloseable {
         return commands;
     }
 
-    /** Opens a connection to subscribe on. */
+    /** Opens a pub/sub connection. */
     public StatefulRedisPubSubConnection<String, String> listen() {
         return client.connectPubSub();
     }
@@ -140,19 +140,19 @@ public final class Redis implements AutoCloseable {
                 .sum();
     }
 
-    /** Returns what the server ran so far. */
+    /** Returns the server's command counts so far. */
     public RedisCommandCounts counts() {
         return RedisCommandCounts.of(commands.info("commandstats"));
     }
 
-    /** Lets the server vote in a quorum at once, as if it had been running for long: it has forgotten no lock. */
+    /** Lets the server vote in a quorum immediately, as if it had been up for a long time and had lost no lock. */
     public Redis old() {
         String info = commands.info("server");
         commands.set(keys.run(), info.replaceFirst("(?s).*run_id:(\\w+).*", "$1"));
         return this;
     }
 
-    /** Deletes all keys of the namespace in one step, as far as a test can see. */
+    /** Atomically deletes all keys of the namespace. */
     public void loseData() {
         commands.eval(
                 "for _, key in ipairs(redis.call('keys', ARGV[1])) do redis.call('del', key) end",

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-/** A namespace in a real Cluster: builds backends for it, and reads past them. */
+/** A namespace in a real Cluster. Builds backends for it, and reads its keys directly. */
 final class RedisCluster implements AutoCloseable {
 
     final LockKeys keys;
@@ -39,7 +39,7 @@ final class RedisCluster implements AutoCloseable {
         this.stored = new Keyspace(namespace, connection.async());
     }
 
-    /** With a client of its own, which starts from one server. */
+    /** Builds a backend with a dedicated client and one seed node. */
     RedisLockBackend backend() {
         return backend(RedisURI.create(uris.get(0)));
     }
@@ -51,7 +51,7 @@ final class RedisCluster implements AutoCloseable {
                 .build();
     }
 
-    /** With a client that takes it for a single server. */
+    /** Builds a backend whose client treats this node as a standalone server. */
     RedisLockBackend backendOfOneServer(RedisURI server) {
         return RedisLockBackend.builder(RedisURI.create(RedisAddress.of(server)))
                 .namespace(namespace)
@@ -65,7 +65,7 @@ final class RedisCluster implements AutoCloseable {
                 .build();
     }
 
-    /** For backends built from now on. */
+    /** Applies to backends that are built afterwards. */
     RedisCluster minReplicaAcks(int value) {
         minReplicaAcks = value;
         return this;
@@ -75,7 +75,7 @@ final class RedisCluster implements AutoCloseable {
         return commands;
     }
 
-    /** Returns a name whose lock is at this server. */
+    /** Returns a lock name that maps to this server. */
     String nameAt(RedisURI server) {
         return IntStream.range(0, 10_000)
                 .mapToObj(i -> "name-" + i)
@@ -92,7 +92,7 @@ final class RedisCluster implements AutoCloseable {
         return client.getPartitions().getMasterBySlot(slotOf(name)).getUri();
     }
 
-    /** Waits for one: a server that was killed in an earlier test may just be joining again. */
+    /** Waits for a replica, because a server that an earlier test killed may still be rejoining. */
     RedisURI replicaOf(String name) {
         return await().until(
                         () -> {
@@ -109,7 +109,7 @@ final class RedisCluster implements AutoCloseable {
                 .getUri();
     }
 
-    /** Arguments of ACL: a user with the documented permissions. */
+    /** Returns the ACL arguments that create a user with the documented permissions. */
     CommandArgs<String, String> userOfLocks(String name) {
         String permissions = "on >secret resetkeys ~{" + namespace + ":* resetchannels &{" + namespace
                 + ":* +@connection +eval +evalsha +script|load +time +subscribe +unsubscribe +publish +config|get"
@@ -126,7 +126,7 @@ final class RedisCluster implements AutoCloseable {
         client.refreshPartitions();
     }
 
-    /** Returns the servers that had slots when the topology was read last. */
+    /** Returns the servers that owned slots at the last topology refresh. */
     List<RedisURI> masters() {
         return client.getPartitions().stream()
                 .filter(node -> node.getRole() == Role.UPSTREAM && !node.hasNoSlots())

@@ -27,11 +27,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Locks at several servers, and locks that move from one to another. */
+/** Locks on several servers, and locks that migrate between them. */
 @Tag("topologies")
 class RedisClusterTests extends ClosingTests {
 
-    /** The servers of a Cluster may need 10 s to agree on a successor. */
+    /** A Cluster may need 10 s to elect a new primary. */
     private static final Duration FAILOVER = Duration.ofSeconds(30);
 
     @RegisterExtension
@@ -67,7 +67,7 @@ class RedisClusterTests extends ClosingTests {
         return new SlotMove(redis.slotOf(name), at(source), target, at(target));
     }
 
-    /** One at each server. */
+    /** Returns one lock name per server. */
     private List<String> names() {
         return redis.masters().stream().map(server -> redis.nameAt(server)).toList();
     }
@@ -86,7 +86,7 @@ class RedisClusterTests extends ClosingTests {
 
             assertThat(one.release(first, Duration.ZERO).join()).isTrue();
 
-            // Without the message it would retry at the end of the lease.
+            // Without the notification, the claim would retry only at the end of the lease.
             assertThat(waiting).succeedsWithin(FAILOVER);
             LockGrant next = waiting.join().orElseThrow();
             assertThat(next.token()).isGreaterThan(held.token());
@@ -97,7 +97,7 @@ class RedisClusterTests extends ClosingTests {
     }
 
     @Test
-    void aDeadWaiterIsPassedOverAfterItsClaimTime() {
+    void aDeadWaiterIsSkippedAfterItsClaimTime() {
         String name = names().get(0);
         LockClaim first = claim(name, LONG, LONG);
         held(one::acquire, first);
@@ -211,7 +211,7 @@ class RedisClusterTests extends ClosingTests {
     }
 
     @Test
-    void tokensGrowOverAFailover() {
+    void tokensGrowAcrossAFailover() {
         List<String> names = names();
         List<Long> tokens = new ArrayList<>();
         int dead = placeOf(redis.serverOf(names.get(2)));

@@ -5,9 +5,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * What a server has done.
+ * The number of commands that a server has run.
  *
- * @param scripts runs of scripts: requests of the backend
+ * @param scripts script calls, which are the backend's requests
  * @param nested commands that scripts ran, if clients send nothing but scripts
  */
 public record RedisCommandCounts(long scripts, long nested) {
@@ -15,8 +15,8 @@ public record RedisCommandCounts(long scripts, long nested) {
     private static final Pattern LINE = Pattern.compile("cmdstat_([^:|]+)[^:]*:calls=(\\d+)");
     private static final Set<String> SCRIPTS = Set.of("eval", "evalsha");
 
-    /** What tests send, and clients when they connect. */
-    private static final Set<String> BESIDE =
+    /** Commands that are not counted: those that tests send, and those that clients send when they connect. */
+    private static final Set<String> IGNORED =
             Set.of("script", "info", "hello", "client", "command", "subscribe", "ping");
 
     public static RedisCommandCounts of(String commandstats) {
@@ -26,7 +26,7 @@ public record RedisCommandCounts(long scripts, long nested) {
             long calls = Long.parseLong(line.group(2));
             if (SCRIPTS.contains(line.group(1))) {
                 scripts += calls;
-            } else if (!BESIDE.contains(line.group(1))) {
+            } else if (!IGNORED.contains(line.group(1))) {
                 nested += calls;
             }
         }

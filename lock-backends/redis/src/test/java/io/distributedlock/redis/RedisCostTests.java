@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What locks cost the server: counts requests and the commands that scripts run, so no machine is too slow. */
+/**
+ * The server-side cost of locks. Counts requests and the commands that scripts run, so the machine's speed does not
+ * matter.
+ */
 class RedisCostTests extends AbstractRedisTests {
 
     private static final int NESTED_PER_PAIR = 8;
@@ -87,7 +90,7 @@ class RedisCostTests extends AbstractRedisTests {
             claims.add(claim("a", LONG, LONG));
             waiting.add(two.acquire(claims.get(i)));
         }
-        // Sent behind them on the same connection: when the reply comes, they are in the queue.
+        // Sent after the waiters on the same connection, so they are queued when the reply arrives.
         pair(two, "answered last");
 
         one.release(holder, Duration.ZERO).join();
@@ -106,7 +109,7 @@ class RedisCostTests extends AbstractRedisTests {
     @ValueSource(ints = {2, 20})
     @Tag("timing")
     void aHandOffCostsNoMoreWhenTheNextClaimFollows(int waiters) {
-        // Runs the scripts directly: a waiting backend may repeat a request, depending on timing.
+        // Runs the scripts directly: a waiting backend may retry a request, depending on timing.
         LossyClient client = closedAfterTheTest(new LossyClient(redis));
         List<LockClaim> claims = IntStream.rangeClosed(0, 2 * waiters)
                 .mapToObj(i -> claim("a", LONG, LONG))
@@ -203,7 +206,7 @@ class RedisCostTests extends AbstractRedisTests {
     @ParameterizedTest
     @ValueSource(ints = {1, 50})
     @Tag("faults")
-    void theWaitersOfAnInstanceAskOncePerLease(int callers) {
+    void theWaitersOfAnInstanceRetryOncePerLease(int callers) {
         Duration lease = Duration.ofMillis(1_500);
         LockGrant grant = held(one::acquire, claim("a", lease, Duration.ZERO));
         try (LockEngine engine = LockEngine.builder(unchecked(two)).build()) {
@@ -218,7 +221,7 @@ class RedisCostTests extends AbstractRedisTests {
             int renewals = renewForFourLeases(grant, lease);
 
             long retries = redis.scriptCalls() - before.scripts() - renewals;
-            // One per lease if renewals are punctual. After a late one, two thirds of the lease are left.
+            // One per lease if renewals are on time. After a late one, two thirds of the lease are left.
             long atMost = 1
                     + (System.nanoTime() - start)
                             / lease.multipliedBy(2).dividedBy(3).toNanos();
@@ -228,7 +231,7 @@ class RedisCostTests extends AbstractRedisTests {
         }
     }
 
-    /** The scripts of an engine's first check would be counted. */
+    /** Skips the engine's startup check, whose scripts would be counted. */
     private static LockBackend unchecked(LockBackend backend) {
         return new ForwardingLockBackend() {
             @Override
@@ -243,7 +246,7 @@ class RedisCostTests extends AbstractRedisTests {
         };
     }
 
-    /** As a watchdog does it. */
+    /** Renews as the watchdog does. */
     private int renewForFourLeases(LockGrant grant, Duration lease) {
         int renewals = 3 * 4;
         for (int i = 0; i < renewals; i++) {

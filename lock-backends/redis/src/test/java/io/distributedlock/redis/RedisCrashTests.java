@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A server that crashes between the grant of a hand-off and its message. */
+/** A server that crashes between the grant of a hand-off and its notification. */
 @Tag("faults")
 class RedisCrashTests extends AbstractRedisTests {
 
@@ -43,19 +43,19 @@ class RedisCrashTests extends AbstractRedisTests {
     private static final Duration SAFETY_PERIOD =
             LEASE.plusMillis(100).plusSeconds(2).plusSeconds(10);
 
-    /** What a server knows after a crash. */
-    enum Memory {
+    /** Whether the server's data survives the crash. */
+    enum Data {
         LOST,
         KEPT
     }
 
-    /** What happens to the server. */
+    /** What happens to the server after the crash. */
     enum Afterwards {
         /** On a busy machine a call may return that much later than its wait time. */
-        STAYS_AWAY(Duration.ofSeconds(3), Duration.ofSeconds(6)),
+        STAYS_DOWN(Duration.ofSeconds(3), Duration.ofSeconds(6)),
 
-        /** Waiters get the lock long before they would ask once more by themselves. */
-        COMES_BACK(LONG, PATIENCE);
+        /** Waiters get the lock long before they would retry by themselves. */
+        RESTARTS(LONG, TIMEOUT);
 
         final Duration waitTime;
         final Duration longest;
@@ -78,8 +78,8 @@ class RedisCrashTests extends AbstractRedisTests {
 
     @ParameterizedTest
     @EnumSource
-    void aClaimWhoseMessageWasLostGetsTheLockAndPassesItOn(Memory memory) {
-        HandOffMessage.Granted lost = crashBetweenGrantAndMessage(memory);
+    void aClaimWhoseMessageWasLostGetsTheLockAndPassesItOn(Data data) {
+        HandOffMessage.Granted lost = crashBetweenGrantAndMessage(data);
 
         LockGrant second = again(next, unaware);
         // On a busy machine the server may take longer to restart than the lock is kept for the claim.
@@ -88,7 +88,7 @@ class RedisCrashTests extends AbstractRedisTests {
         LockGrant third = again(other, behind);
 
         assertThat(lost.token()).isGreaterThan(first.token());
-        if (memory == Memory.KEPT && isInClaimTime) {
+        if (data == Data.KEPT && isInClaimTime) {
             assertThat(second.token()).isEqualTo(lost.token());
         } else {
             assertThat(second.token()).isGreaterThan(lost.token());
@@ -98,8 +98,8 @@ class RedisCrashTests extends AbstractRedisTests {
 
     @ParameterizedTest
     @EnumSource
-    void aWaiterThatDiesWithTheServerIsFollowedInTime(Memory memory) {
-        HandOffMessage.Granted lost = crashBetweenGrantAndMessage(memory);
+    void aWaiterThatDiesWithTheServerIsFollowedInTime(Data data) {
+        HandOffMessage.Granted lost = crashBetweenGrantAndMessage(data);
         next.close();
 
         LockGrant third = again(other, behind);
@@ -138,16 +138,16 @@ class RedisCrashTests extends AbstractRedisTests {
         assertThat(calls).noneMatch(CompletableFuture::isDone);
         line.delayReplies(Duration.ZERO);
         try {
-            if (afterwards == Afterwards.COMES_BACK) {
+            if (afterwards == Afterwards.RESTARTS) {
                 server.start();
             }
 
             assertThat(calls)
-                    .allSatisfy(call -> assertThat(call).succeedsWithin(afterwards.waitTime.plus(PATIENCE)))
+                    .allSatisfy(call -> assertThat(call).succeedsWithin(afterwards.waitTime.plus(TIMEOUT)))
                     .extracting(CompletableFuture::join)
                     .allSatisfy(ending -> {
                         assertThat(ending.waited).isLessThan(afterwards.longest);
-                        assertThat(ending.isGrant || afterwards == Afterwards.STAYS_AWAY)
+                        assertThat(ending.isGrant || afterwards == Afterwards.STAYS_DOWN)
                                 .as("has got the lock")
                                 .isTrue();
                     });
@@ -156,7 +156,7 @@ class RedisCrashTests extends AbstractRedisTests {
         }
     }
 
-    /** One of an application, with its connections opened. */
+    /** Creates an application's engine, and opens its connections. */
     private LockEngine instance(TcpProxy line) {
         RedisLockBackend backend = closedAfterTheTest(redis.backend(RedisURI.create("127.0.0.1", line.port())));
         LockEngine instance = closedAfterTheTest(LockEngine.builder(backend).build());
@@ -164,7 +164,7 @@ class RedisCrashTests extends AbstractRedisTests {
         return instance;
     }
 
-    /** Measures a call, which may end in any documented way. A lock that it gets is released at once. */
+    /** Times a call, which may end in any documented way. An acquired lock is released immediately. */
     private static CompletableFuture<Ending> timed(Executor threads, Supplier<CompletableFuture<Lease>> call) {
         long from = System.nanoTime();
         return call.get().handle((lease, failure) -> {
@@ -179,9 +179,9 @@ class RedisCrashTests extends AbstractRedisTests {
         });
     }
 
-    /** Passes the lock on, and crashes the server so that the message is lost. The server is restarted. */
-    private HandOffMessage.Granted crashBetweenGrantAndMessage(Memory memory) {
-        RedisServerExtension crashing = memory == Memory.KEPT ? DURABLE : server;
+    /** Hands the lock off, and crashes the server so that the notification is lost. Then restarts the server. */
+    private HandOffMessage.Granted crashBetweenGrantAndMessage(Data data) {
+        RedisServerExtension crashing = data == Data.KEPT ? DURABLE : server;
         Redis there = closedAfterTheTest(new Redis(crashing.uri()));
         holder = closedAfterTheTest(new LossyClient(there));
         next = closedAfterTheTest(new LossyClient(there));
@@ -191,22 +191,22 @@ class RedisCrashTests extends AbstractRedisTests {
         unaware = claim("a", LEASE, SAFETY_PERIOD);
         behind = claim("a", LEASE, SAFETY_PERIOD);
         CompletableFuture<String> message = new CompletableFuture<>();
-        next.postman((text, inbox) -> message.complete(text));
+        next.delivery((text, inbox) -> message.complete(text));
         CompletableFuture<Optional<LockGrant>> nextWaits = there.stored.queued(next::acquire, unaware);
         CompletableFuture<Optional<LockGrant>> otherWaits = there.stored.queued(other::acquire, behind);
 
         handedOnNanos = System.nanoTime();
         assertThat(holder.release(held).join()).isTrue();
         HandOffMessage sent = HandOffMessage.parse(
-                message.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join());
+                message.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join());
         crashing.kill();
-        assertThat(nextWaits).failsWithin(PATIENCE);
-        assertThat(otherWaits).failsWithin(PATIENCE);
+        assertThat(nextWaits).failsWithin(TIMEOUT);
+        assertThat(otherWaits).failsWithin(TIMEOUT);
         crashing.start();
         return (HandOffMessage.Granted) sent;
     }
 
-    /** Asks with the whole wait time: what is left of it is never longer. */
+    /** Retries with the full wait time, which is never shorter than the remaining one. */
     private static LockGrant again(LossyClient client, LockClaim claim) {
         return Retry.untilReply(() -> client.acquire(claim)).orElseThrow();
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Waiters that are dead or get no messages, and those behind them. */
+/** Waiters that are dead or get no notifications, and the waiters behind them. */
 class RedisDeadWaiterTests extends AbstractRedisTests {
 
     @RegisterExtension
@@ -48,7 +48,7 @@ class RedisDeadWaiterTests extends AbstractRedisTests {
 
         // Sooner than 20 claim times of 2 s.
         assertThat(waiting)
-                .succeedsWithin(PATIENCE)
+                .succeedsWithin(TIMEOUT)
                 .satisfies(grant -> assertThat(grant).isPresent());
         monitor.close();
     }
@@ -56,12 +56,12 @@ class RedisDeadWaiterTests extends AbstractRedisTests {
     @Test
     void aSubscriberAtAReplicaGetsNoMessageOfAGrantThatWasUndone() {
         Redis replica = new Redis(REPLICA.uri());
-        List<String> heard = new CopyOnWriteArrayList<>();
+        List<String> received = new CopyOnWriteArrayList<>();
         var inbox = replica.listen();
         inbox.addListener(new RedisPubSubAdapter<>() {
             @Override
             public void message(String channel, String message) {
-                heard.add(message);
+                received.add(message);
             }
         });
         inbox.sync().subscribe("on-the-replica");
@@ -74,10 +74,10 @@ class RedisDeadWaiterTests extends AbstractRedisTests {
         one.release(holder).join();
         redis.commands().publish("on-the-replica", "the end");
 
-        await().until(() -> heard.contains("the end"));
-        assertThat(heard).containsExactly("the end");
+        await().until(() -> received.contains("the end"));
+        assertThat(received).containsExactly("the end");
         assertThat(waiting)
-                .succeedsWithin(PATIENCE)
+                .succeedsWithin(TIMEOUT)
                 .satisfies(grant -> assertThat(grant).isPresent());
         inbox.close();
         replica.close();
@@ -89,20 +89,20 @@ class RedisDeadWaiterTests extends AbstractRedisTests {
         LockClaim holder = claim("a", Duration.ofSeconds(3), Duration.ZERO);
         held(one::acquire, holder);
         queued(one::acquire, claim("a", LONG, LONG));
-        one.postman((message, inbox) -> {});
+        one.delivery((message, inbox) -> {});
         CompletableFuture<Optional<LockGrant>> waiting = queued(two::acquire, claim("a", LONG, LONG));
 
         one.release(holder).join();
 
-        // The first waiter got no message, and asks later than this.
+        // The first waiter got no notification, and retries later than this.
         assertThat(waiting)
-                .succeedsWithin(PATIENCE)
+                .succeedsWithin(TIMEOUT)
                 .satisfies(grant -> assertThat(grant).isPresent());
     }
 
     @Test
     @Tag("faults")
-    void aWaiterAsksOnceMoreBeforeItsWaitTimeEnds() {
+    void aWaiterRetriesBeforeItsWaitTimeEnds() {
         held(one::acquire, claim("a", LONG, Duration.ZERO));
         CompletableFuture<Optional<LockGrant>> waiting = queued(two::acquire, claim("a", LONG, Duration.ofSeconds(10)));
         long before = redis.scriptCalls();
@@ -110,7 +110,7 @@ class RedisDeadWaiterTests extends AbstractRedisTests {
         redis.commands().del(redis.keys.lock("a"));
 
         assertThat(waiting)
-                .succeedsWithin(PATIENCE)
+                .succeedsWithin(TIMEOUT)
                 .satisfies(grant -> assertThat(grant).isPresent());
         assertThat(redis.scriptCalls() - before).isEqualTo(1);
     }

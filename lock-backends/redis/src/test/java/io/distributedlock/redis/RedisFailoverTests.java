@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** An address that leads to another server after a failover, as the name of a service does. */
+/** An address that points to another server after a failover, as a service name does. */
 class RedisFailoverTests extends AbstractRedisTests {
 
     @RegisterExtension
@@ -52,10 +52,10 @@ class RedisFailoverTests extends AbstractRedisTests {
         awaitWaiters(near, 1);
         near.release(second, Duration.ZERO).join();
 
-        assertThat(waiting).succeedsWithin(PATIENCE).matches(Optional::isPresent);
+        assertThat(waiting).succeedsWithin(TIMEOUT).matches(Optional::isPresent);
     }
 
-    /** The application's client would wait a minute for the greeting of the server that hangs. */
+    /** The application's client would wait a minute for the hung server's handshake. */
     @Test
     @Tag("faults")
     void aServerThatHangsIsLeftAsSoonAsItsAddressLeadsToAnother() throws Exception {
@@ -67,10 +67,10 @@ class RedisFailoverTests extends AbstractRedisTests {
         held(backend::acquire, claim("opens the connection", LONG, Duration.ZERO));
         server.pause();
         try {
-            assertThat(backend.acquire(claim("a", LONG, Duration.ZERO))).failsWithin(PATIENCE);
+            assertThat(backend.acquire(claim("a", LONG, Duration.ZERO))).failsWithin(TIMEOUT);
             service.leadTo(RedisURI.create(NEXT.uri()).getPort());
 
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> backend.acquire(claim("a", LONG, Duration.ZERO))
                             .handle((grant, failure) -> failure == null && grant.isPresent())
                             .join());

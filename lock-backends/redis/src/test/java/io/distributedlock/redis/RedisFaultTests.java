@@ -38,15 +38,15 @@ public class RedisFaultTests extends AbstractRedisTests {
         server.stop();
         try (RedisLockBackend early = redis.backend()) {
             assertThat(early.acquire(claim("a", LONG, LONG)))
-                    .failsWithin(PATIENCE)
+                    .failsWithin(TIMEOUT)
                     .withThrowableThat()
                     .withCauseInstanceOf(RedisConnectionException.class)
                     .withRootCauseInstanceOf(ConnectException.class);
             assertThat(early.acquire(claim("a", LONG, Duration.ZERO)))
-                    .failsWithin(PATIENCE)
+                    .failsWithin(TIMEOUT)
                     .withThrowableThat()
                     .withCauseInstanceOf(RedisConnectionException.class);
-            assertThat(early.check()).failsWithin(PATIENCE);
+            assertThat(early.check()).failsWithin(TIMEOUT);
 
             server.start();
 
@@ -66,7 +66,7 @@ public class RedisFaultTests extends AbstractRedisTests {
             CompletableFuture<Optional<LockGrant>> waiting = queued(other::acquire, waiter);
 
             server.kill();
-            assertThat(waiting).failsWithin(PATIENCE);
+            assertThat(waiting).failsWithin(TIMEOUT);
             server.start();
 
             // The server has lost the lock: the first claim that retries gets it.
@@ -79,14 +79,14 @@ public class RedisFaultTests extends AbstractRedisTests {
     }
 
     @Test
-    void forgottenScriptsAreSentAgain() {
+    void flushedScriptsAreResent() {
         LockClaim holder = claim("a", LONG, LONG);
         held(backend::acquire, holder);
 
         redis.commands().scriptFlush();
 
         assertThat(backend.release(holder, Duration.ZERO))
-                .succeedsWithin(PATIENCE)
+                .succeedsWithin(TIMEOUT)
                 .isEqualTo(true);
         redis.commands().scriptFlush();
         assertThat(held(backend::acquire, claim("a", LONG, Duration.ZERO))).isNotNull();
@@ -107,7 +107,7 @@ public class RedisFaultTests extends AbstractRedisTests {
                 server.kill();
             }
 
-            assertThat(release).failsWithin(PATIENCE);
+            assertThat(release).failsWithin(TIMEOUT);
             server.start();
             assertThat(Retry.untilReply(() -> other.acquire(claim("a", LONG, Duration.ZERO))))
                     .isPresent();
@@ -122,7 +122,7 @@ public class RedisFaultTests extends AbstractRedisTests {
         server.pause();
         try {
             assertThat(backend.acquire(claim))
-                    .failsWithin(PATIENCE)
+                    .failsWithin(TIMEOUT)
                     .withThrowableThat()
                     .withCauseInstanceOf(RedisCommandTimeoutException.class)
                     .withMessageContaining(backend.description());
@@ -158,7 +158,7 @@ public class RedisFaultTests extends AbstractRedisTests {
         assertThat(waiting).isCompletedWithValue(Optional.empty());
         assertThat(redis.stored.isQueued(waiter)).isFalse();
         assertThat(other.acquire(claim("b", LONG, LONG)))
-                .failsWithin(PATIENCE)
+                .failsWithin(TIMEOUT)
                 .withThrowableThat()
                 .withMessageContaining("closed");
     }
@@ -181,7 +181,7 @@ public class RedisFaultTests extends AbstractRedisTests {
                 RedisLockBackend other =
                         RedisLockBackend.builder(() -> cluster, "cluster").build()) {
             assertThat(other.acquire(claim("a", LONG, LONG)))
-                    .failsWithin(PATIENCE)
+                    .failsWithin(TIMEOUT)
                     .withThrowableThat()
                     .withMessageContaining("RedisClusterClient")
                     .withMessageContaining("lock.redis.url");

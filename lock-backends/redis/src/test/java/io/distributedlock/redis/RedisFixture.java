@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Two clients of one server, in a namespace of their own. */
+/** Two clients of one server, in a dedicated namespace. */
 final class RedisFixture implements BackendFixture {
 
     private final Redis redis;
@@ -29,7 +29,7 @@ final class RedisFixture implements BackendFixture {
         this(redis, isHere(redis.uri) ? new TcpProxy(redis.uri.getPort()) : null);
     }
 
-    /** The proxy leads to this machine only, and a server that the environment names may be elsewhere. */
+    /** The proxy forwards only to localhost, but a server that the environment names may be remote. */
     private static boolean isHere(RedisURI server) {
         return List.of("127.0.0.1", "localhost").contains(server.getHost());
     }
@@ -47,7 +47,7 @@ final class RedisFixture implements BackendFixture {
         this.two = redis.backendOfApplication();
     }
 
-    /** The Sentinels tell the clients where the server is, so no proxy can be between them. */
+    /** Uses no proxy, because the clients get the server's address from the Sentinels. */
     static RedisFixture bySentinel(String uri) {
         return new RedisFixture(new Redis(uri), null);
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Instances of other versions store who claims a lock in other words. */
+/** Compatibility with the holder formats of other versions. */
 class RedisFormatTests extends AbstractRedisTests {
 
     private static final long FAR = 4_000_000_000_000L;
@@ -37,7 +37,7 @@ class RedisFormatTests extends AbstractRedisTests {
     }
 
     @Test
-    void whoClaimsALockIsStoredAsAllVersionsCanReadIt() {
+    void holderInfoIsStoredInAFormatThatAllVersionsRead() {
         LockClaim claim = claim("a", LONG, Duration.ZERO);
 
         assertThat(stored(claim)).isEqualTo("x shop& host%3A1& main+thread");
@@ -99,7 +99,7 @@ class RedisFormatTests extends AbstractRedisTests {
 
         assertThat(List.of(backend.acquire(claim("a", LONG, LONG)), backend.inspect("a")))
                 .allSatisfy(reply -> assertThat(reply)
-                        .failsWithin(PATIENCE)
+                        .failsWithin(TIMEOUT)
                         .withThrowableThat()
                         .withMessageMatching(
                                 "(?s).*\\ba\\b.* was written by a later version; upgrade this instance.*"));

@@ -64,7 +64,7 @@ class RedisFullTests extends AbstractRedisTests {
         fill();
 
         assertThat(backend.release(holder, Duration.ZERO).join()).isTrue();
-        assertThat(waiting).succeedsWithin(PATIENCE).matches(Optional::isPresent);
+        assertThat(waiting).succeedsWithin(TIMEOUT).matches(Optional::isPresent);
         assertThat(backend.release(next, Duration.ZERO).join()).isTrue();
     }
 
@@ -83,7 +83,7 @@ class RedisFullTests extends AbstractRedisTests {
                 .isInstanceOfSatisfying(
                         AcquireReply.Taken.class,
                         taken -> assertThat(taken.inQueue()).isEqualTo(AcquireReply.InQueue.SAME));
-        assertThat(client.replay(claim("a", LONG, LONG), "inbox")).failsWithin(PATIENCE);
+        assertThat(client.replay(claim("a", LONG, LONG), "inbox")).failsWithin(TIMEOUT);
     }
 
     @Test
@@ -98,7 +98,7 @@ class RedisFullTests extends AbstractRedisTests {
     }
 
     @Test
-    void aFullServerReleasesAClaimWhoseRequestIsStillOnItsWay() {
+    void aFullServerReleasesAClaimWhoseRequestIsInFlight() {
         LossyClient client = closedAfterTheTest(new LossyClient(redis));
         LockClaim claim = claim("a", LONG, Duration.ZERO);
         held(backend::acquire, claim("a", LONG, Duration.ZERO));
@@ -110,7 +110,7 @@ class RedisFullTests extends AbstractRedisTests {
     }
 
     @Test
-    void aFullServerTakesALockFromItsHolder() {
+    void aFullServerAllowsAForcedRelease() {
         LockGrant grant = held(backend::acquire, claim("a", LONG, Duration.ZERO));
         fill();
 
@@ -124,7 +124,7 @@ class RedisFullTests extends AbstractRedisTests {
         LockClaim claim = claim("a", LONG, Duration.ZERO);
 
         assertThat(backend.acquire(claim))
-                .failsWithin(PATIENCE)
+                .failsWithin(TIMEOUT)
                 .withThrowableThat()
                 .withMessageContaining("Raise maxmemory")
                 .withRootCauseInstanceOf(RedisCommandExecutionException.class);

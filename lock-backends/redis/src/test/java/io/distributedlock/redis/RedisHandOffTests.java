@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** How a lock passes from one holder to the next, also when the message is lost. */
+/** The hand-off from one holder to the next, including lost notifications. */
 class RedisHandOffTests extends AbstractRedisTests {
 
     private LossyClient one;
@@ -31,7 +31,7 @@ class RedisHandOffTests extends AbstractRedisTests {
     void aWaiterWhoseMessageWasLostGetsTheLockWhenItRetries() {
         LockClaim holder = claim("a", Duration.ofSeconds(2), Duration.ZERO);
         held(one::acquire, holder);
-        two.postman((message, inbox) -> {});
+        two.delivery((message, inbox) -> {});
         LockClaim waiter = claim("a", Duration.ofSeconds(2), LONG);
         CompletableFuture<Optional<LockGrant>> waiting = two.acquire(waiter);
         // After a stall the holder's lease has expired, and the waiter is never queued.
@@ -41,7 +41,7 @@ class RedisHandOffTests extends AbstractRedisTests {
 
         // The waiter retries at the end of the holder's lease, and gets the grant that it already has.
         assertThat(waiting)
-                .succeedsWithin(PATIENCE)
+                .succeedsWithin(TIMEOUT)
                 .satisfies(grant -> assertThat(grant).isPresent());
     }
 
@@ -52,7 +52,7 @@ class RedisHandOffTests extends AbstractRedisTests {
         CompletableFuture<Optional<LockGrant>> waiting = two.acquire(claim("a", LONG, LONG));
 
         assertThat(waiting)
-                .succeedsWithin(PATIENCE)
+                .succeedsWithin(TIMEOUT)
                 .satisfies(grant -> assertThat(grant).isPresent());
     }
 
@@ -66,12 +66,12 @@ class RedisHandOffTests extends AbstractRedisTests {
         one.release(holder).join();
 
         assertThat(waiting)
-                .succeedsWithin(PATIENCE)
+                .succeedsWithin(TIMEOUT)
                 .satisfies(grant -> assertThat(grant).isPresent());
     }
 
     @Test
-    void deadWaitersArePassedOver() {
+    void deadWaitersAreSkipped() {
         LockClaim holder = claim("a", LONG, Duration.ZERO);
         held(one::acquire, holder);
         for (int i = 0; i < 250; i++) {
@@ -82,12 +82,12 @@ class RedisHandOffTests extends AbstractRedisTests {
         one.release(holder).join();
 
         assertThat(waiting)
-                .succeedsWithin(PATIENCE)
+                .succeedsWithin(TIMEOUT)
                 .satisfies(grant -> assertThat(grant).isPresent());
     }
 
     @Test
-    void aWaiterWhoseWaitTimeHasExpiredIsPassedOver() {
+    void aWaiterWhoseWaitTimeHasExpiredIsSkipped() {
         LockClaim holder = claim("a", LONG, Duration.ZERO);
         held(one::acquire, holder);
         held(two::acquire, claim("opens the inbox", LONG, LONG));
@@ -98,7 +98,7 @@ class RedisHandOffTests extends AbstractRedisTests {
         one.release(holder).join();
 
         assertThat(waiting)
-                .succeedsWithin(PATIENCE)
+                .succeedsWithin(TIMEOUT)
                 .satisfies(grant -> assertThat(grant).isPresent());
     }
 
@@ -115,7 +115,7 @@ class RedisHandOffTests extends AbstractRedisTests {
 
         await().until(() -> redis.scriptCalls() > askedBefore);
         assertThat(waiting).isNotDone();
-        assertThat(two.release(waiter)).succeedsWithin(PATIENCE);
+        assertThat(two.release(waiter)).succeedsWithin(TIMEOUT);
     }
 
     @Test
@@ -135,7 +135,7 @@ class RedisHandOffTests extends AbstractRedisTests {
             redis.commands().publish(two.channel, message);
         }
 
-        assertThat(two.release(holder)).succeedsWithin(PATIENCE).isEqualTo(true);
+        assertThat(two.release(holder)).succeedsWithin(TIMEOUT).isEqualTo(true);
         assertThat(waiting.join().orElseThrow().token()).isGreaterThan(grant.token());
     }
 
@@ -143,10 +143,10 @@ class RedisHandOffTests extends AbstractRedisTests {
     void aRequestThatArrivesAfterItsReleaseGetsNothing() {
         LockClaim withdrawn = claim("a", LONG, LONG);
         assertThat(one.scripts.release(withdrawn, null, Duration.ZERO, true))
-                .succeedsWithin(PATIENCE)
+                .succeedsWithin(TIMEOUT)
                 .isEqualTo(false);
 
-        assertThat(one.replay(withdrawn, one.channel)).succeedsWithin(PATIENCE).isEqualTo(new AcquireReply.Gone());
+        assertThat(one.replay(withdrawn, one.channel)).succeedsWithin(TIMEOUT).isEqualTo(new AcquireReply.Gone());
         assertThat(redis.commands().exists(redis.keys.lock("a"))).isZero();
         assertThat(redis.commands().pttl(redis.keys.ofLock("a").tombstone(withdrawn.holder())))
                 .isBetween(1L, LONG.multipliedBy(2).toMillis());
@@ -199,7 +199,7 @@ class RedisHandOffTests extends AbstractRedisTests {
         redis.commands().hset(redis.keys.lock("a"), "foreign", "value");
 
         assertThat(one.scripts.renew(List.of(spoiled, good), () -> {}))
-                .succeedsWithin(PATIENCE)
+                .succeedsWithin(TIMEOUT)
                 .isEqualTo("01");
         redis.commands().del(redis.keys.lock("a"));
     }

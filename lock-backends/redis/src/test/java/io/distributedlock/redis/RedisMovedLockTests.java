@@ -12,7 +12,10 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A lock that has moved here from a server whose clock was ahead: it expires in time, and its stored end is too late. */
+/**
+ * A lock that has migrated from a server whose clock was ahead: its TTL is correct, but its stored end time is too
+ * late.
+ */
 class RedisMovedLockTests extends AbstractRedisTests {
 
     private static final long CLOCK_DIFFERENCE_MILLIS = 3_600_000;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A Cluster behind the address of one server, as managed services offer it: it refuses commands for several hash slots. */
+/** A Cluster behind a single address, as managed services offer it. It rejects commands that span hash slots. */
 @Tag("topologies")
 class RedisOneShardTests extends ClosingTests {
 

@@ -22,16 +22,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A server that is paused, and later runs what it was sent. */
+/** A server that is paused, and runs the buffered commands when it resumes. */
 class RedisPausedTests extends AbstractRedisTests {
 
     private RedisLockBackend backend;
 
     @BeforeEach
     void connect() {
-        RedisURI impatient =
+        RedisURI withShortTimeout =
                 RedisURI.builder(redis.uri).withTimeout(Duration.ofMillis(500)).build();
-        backend = closedAfterTheTest(redis.backend(impatient));
+        backend = closedAfterTheTest(redis.backend(withShortTimeout));
     }
 
     @Test
@@ -43,7 +43,7 @@ class RedisPausedTests extends AbstractRedisTests {
             CompletableFuture<Optional<LockGrant>> asked = usual.acquire(claim);
 
             assertThat(usual.release(claim, Duration.ZERO))
-                    .succeedsWithin(PATIENCE)
+                    .succeedsWithin(TIMEOUT)
                     .isEqualTo(false);
             assertThat(asked).isCompletedWithValue(Optional.empty());
         } finally {
@@ -63,12 +63,12 @@ class RedisPausedTests extends AbstractRedisTests {
         server.pause();
         try {
             assertThat(claims.stream().map(backend::acquire).toList())
-                    .allSatisfy(asked -> assertThat(asked).failsWithin(PATIENCE));
+                    .allSatisfy(asked -> assertThat(asked).failsWithin(TIMEOUT));
             // The engine gives up here, too.
             assertThat(claims.stream()
                             .map(claim -> backend.release(claim, Duration.ZERO))
                             .toList())
-                    .allSatisfy(release -> assertThat(release).failsWithin(PATIENCE));
+                    .allSatisfy(release -> assertThat(release).failsWithin(TIMEOUT));
         } finally {
             server.resume();
         }
@@ -96,7 +96,7 @@ class RedisPausedTests extends AbstractRedisTests {
         }
 
         assertThat(asked)
-                .allSatisfy(grant -> assertThat(grant).succeedsWithin(PATIENCE).matches(Optional::isPresent));
+                .allSatisfy(grant -> assertThat(grant).succeedsWithin(TIMEOUT).matches(Optional::isPresent));
     }
 
     @Test
@@ -129,7 +129,7 @@ class RedisPausedTests extends AbstractRedisTests {
             server.pause();
             CompletableFuture<Void> resumed =
                     CompletableFuture.runAsync(server::resume, CompletableFuture.delayedExecutor(4, TimeUnit.SECONDS));
-            // Half of their wait time is over before Redis resumes: then the connection counts as silent.
+            // Half of their wait time elapses before Redis resumes, so the connection counts as unresponsive.
             List<CompletableFuture<Void>> callers = IntStream.range(0, 20_000)
                     .mapToObj(
                             i -> engine.acquireAsync(LockRequest.of("lock-" + i).waitTime(Duration.ofSeconds(5)))
@@ -137,7 +137,7 @@ class RedisPausedTests extends AbstractRedisTests {
                     .toList();
             resumed.join();
 
-            engine.acquire(LockRequest.of("next").waitTime(PATIENCE)).close();
+            engine.acquire(LockRequest.of("next").waitTime(TIMEOUT)).close();
             await().atMost(LONG).until(() -> callers.stream().allMatch(CompletableFuture::isDone));
             assertThat(kept.isHeld()).isTrue();
             kept.close();

@@ -37,7 +37,7 @@ class RedisQueueTests extends AbstractRedisTests {
         LockClaim first = claim("a", LONG, Duration.ofSeconds(30));
         server.pause();
         CompletableFuture<Optional<LockGrant>> failing = one.acquire(first);
-        assertThat(failing).failsWithin(PATIENCE);
+        assertThat(failing).failsWithin(TIMEOUT);
         server.resume();
         CompletableFuture<Optional<LockGrant>> behind = queued(two::acquire, claim("a", LONG, LONG));
 
@@ -46,7 +46,7 @@ class RedisQueueTests extends AbstractRedisTests {
         assertThat(redis.commands().zcard(redis.queue("a"))).isEqualTo(2);
         two.release(holder).join();
         assertThat(again)
-                .succeedsWithin(PATIENCE)
+                .succeedsWithin(TIMEOUT)
                 .satisfies(grant -> assertThat(grant).isPresent());
         assertThat(behind).isNotDone();
     }
@@ -59,7 +59,7 @@ class RedisQueueTests extends AbstractRedisTests {
         LockClaim waiter = claim("a", LONG, Duration.ofSeconds(30));
         server.pause();
         CompletableFuture<Optional<LockGrant>> failing = one.acquire(waiter);
-        assertThat(failing).failsWithin(PATIENCE);
+        assertThat(failing).failsWithin(TIMEOUT);
         server.resume();
         await().until(() -> redis.stored.isQueued(waiter));
 
@@ -87,14 +87,14 @@ class RedisQueueTests extends AbstractRedisTests {
         String lock = redis.keys.lock("a");
         redis.commands().hset(lock, "foreign", "value");
         assertThat(one.acquire(claim("a", LONG, Duration.ZERO)))
-                .failsWithin(PATIENCE)
+                .failsWithin(TIMEOUT)
                 .withThrowableThat()
                 .withMessageContaining("WRONGTYPE");
         assertThat(redis.commands().hget(lock, "foreign")).isEqualTo("value");
 
         redis.commands().set(lock, "another value");
         assertThat(one.acquire(claim("a", LONG, Duration.ZERO)))
-                .failsWithin(PATIENCE)
+                .failsWithin(TIMEOUT)
                 .withThrowableThat()
                 .withMessageContaining(lock + " has a value that is not a lock");
         assertThat(redis.commands().get(lock)).isEqualTo("another value");
@@ -125,14 +125,14 @@ class RedisQueueTests extends AbstractRedisTests {
         redis.commands().configSet("maxmemory", "1");
         try {
             assertThat(one.acquire(claim("b", LONG, Duration.ZERO)))
-                    .failsWithin(PATIENCE)
+                    .failsWithin(TIMEOUT)
                     .withThrowableThat()
                     .withMessageContaining("OOM");
 
             assertThat(one.release(holder).join()).isTrue();
 
             assertThat(waiting)
-                    .succeedsWithin(PATIENCE)
+                    .succeedsWithin(TIMEOUT)
                     .satisfies(grant -> assertThat(grant).isPresent());
             assertThat(two.release(waiter).join()).isTrue();
             assertThat(redis.stored.leftovers()).isEmpty();

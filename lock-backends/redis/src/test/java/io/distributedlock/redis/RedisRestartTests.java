@@ -77,8 +77,8 @@ class RedisRestartTests extends ClosingTests {
         }
         isBack.set(true);
 
-        assertThat(load).succeedsWithin(PATIENCE);
-        assertThat(loadJobs).isNotEmpty().allSatisfy(job -> assertThat(job).succeedsWithin(PATIENCE));
+        assertThat(load).succeedsWithin(TIMEOUT);
+        assertThat(loadJobs).isNotEmpty().allSatisfy(job -> assertThat(job).succeedsWithin(TIMEOUT));
         assertThat(failures).isEmpty();
     }
 }

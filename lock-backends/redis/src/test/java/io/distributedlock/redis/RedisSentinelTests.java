@@ -36,7 +36,9 @@ class RedisSentinelTests extends ClosingTests {
     private static final int REPLICAS = 2;
     private static final Duration LEASE = Duration.ofSeconds(15);
 
-    /** Also for a lock that was released while its server was unreachable: it is free when its lease ends. */
+    /**
+     * Also covers a lock that was released while its server was unreachable, and is free only when its lease expires.
+     */
     private static final Duration FAILOVER = Duration.ofMinutes(3);
 
     /** How the primary is lost. */
@@ -53,7 +55,7 @@ class RedisSentinelTests extends ClosingTests {
             }
         },
 
-        /** The instances still reach it. */
+        /** The instances still reach the old primary. */
         PARTITION {
             @Override
             void begin(int primary) throws IOException {
@@ -84,7 +86,7 @@ class RedisSentinelTests extends ClosingTests {
         closedAfterTheTest(threads::shutdownNow);
     }
 
-    /** One with a client of its own, and one on the application's. */
+    /** Returns one engine with a dedicated client, and one with the application's. */
     private List<LockEngine> instances() {
         return Stream.of(redis.backend(), redis.backendOfApplication())
                 .map(this::closedAfterTheTest)
@@ -161,7 +163,7 @@ class RedisSentinelTests extends ClosingTests {
                         .allMatch(i -> callers.get(i).grants.get() > before.get(i) + 20));
     }
 
-    /** Takes and releases a lock all the time, on a thread of its own. */
+    /** Acquires and releases a lock in a loop, on a separate thread. */
     private final class Caller {
 
         private final AtomicInteger grants = new AtomicInteger();
@@ -187,7 +189,7 @@ class RedisSentinelTests extends ClosingTests {
                         grants.incrementAndGet();
                     }
                 } catch (LockBackendException e) {
-                    // While there is no primary.
+                    // Expected while there is no primary.
                 }
             }
         }

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Locks with several holders: what is stored, and what it costs. */
 class RedisSharedTests extends AbstractRedisTests {
 
-    /** More than one run of a script grants. */
+    /** More claims than one script call grants. */
     private static final int MANY = 250;
 
     private RedisLockBackend backend;
@@ -91,7 +91,7 @@ class RedisSharedTests extends AbstractRedisTests {
 
         assertThat(readers)
                 .allSatisfy(
-                        reader -> assertThat(reader).succeedsWithin(PATIENCE).matches(Optional::isPresent));
+                        reader -> assertThat(reader).succeedsWithin(TIMEOUT).matches(Optional::isPresent));
     }
 
     @Test
@@ -123,15 +123,15 @@ class RedisSharedTests extends AbstractRedisTests {
 
     @Test
     void holdersOfALockThatWasDeletedDoNotCount() {
-        LockGrant forgotten = held(backend::acquire, shared("a", 2));
+        LockGrant stale = held(backend::acquire, shared("a", 2));
         hold("a", 2);
         redis.commands().del(redis.keys.lock("a"));
 
         hold("a", 2);
         hold("a", 2);
 
-        assertThat(backend.renew(List.of(forgotten)).join()).containsExactly(new Renewal.NotHeld());
-        assertThat(backend.release(forgotten.claim(), Duration.ZERO).join()).isFalse();
+        assertThat(backend.renew(List.of(stale)).join()).containsExactly(new Renewal.NotHeld());
+        assertThat(backend.release(stale.claim(), Duration.ZERO).join()).isFalse();
         assertThat(backend.inspect("a").join().holders()).hasSize(2);
     }
 
@@ -165,11 +165,11 @@ class RedisSharedTests extends AbstractRedisTests {
                 queued(backend::acquire, shared("a", 2).withWaitTime(LONG));
         redis.commands().configSet("maxmemory", "1");
 
-        assertThat(backend.acquire(shared("b", 0))).failsWithin(PATIENCE);
+        assertThat(backend.acquire(shared("b", 0))).failsWithin(TIMEOUT);
         assertThat(held(backend::acquire, first.claim()).token()).isEqualTo(first.token());
         assertThat(backend.renew(List.of(first, second)).join()).allMatch(Renewal.Renewed.class::isInstance);
         assertThat(backend.release(first.claim(), Duration.ZERO).join()).isTrue();
-        assertThat(waiting).succeedsWithin(PATIENCE).matches(Optional::isPresent);
+        assertThat(waiting).succeedsWithin(TIMEOUT).matches(Optional::isPresent);
         assertThat(backend.release(second.claim(), LONG).join()).isTrue();
     }
 

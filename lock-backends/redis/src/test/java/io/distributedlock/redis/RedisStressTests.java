@@ -32,15 +32,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Lost and late messages, dead holders and waiters, pauses, withdrawals and expiry, all at once; and among them whole
- * instances of an application, whose callers pass locks on to each other. {@code -Dstorm.seed} sets the seed.
+ * Combines lost and late notifications, dead holders and waiters, pauses, withdrawals and expiry. Complete engines,
+ * whose callers hand locks off locally, compete too. {@code -Dstorm.seed} sets the seed.
  */
 class RedisStressTests extends AbstractRedisTests {
 
     private static final int GRANTS = 10_000;
 
-    /** For all grants. An idle machine needs a tenth of it. */
-    private static final Duration AT_MOST = Duration.ofSeconds(100);
+    /** The timeout for all grants. An idle machine needs a tenth of it. */
+    private static final Duration RUN_TIMEOUT = Duration.ofSeconds(100);
 
     private static final int LOCKS = 8;
     private static final int CLIENTS = 4;
@@ -50,32 +50,34 @@ class RedisStressTests extends AbstractRedisTests {
     private static final Duration LEASE = Duration.ofMillis(150);
 
     /**
-     * One for each engine. With the shorter one a paused holder depends on its renewals. With the longer one so many grants
-     * are possible in time only if releases are sent.
+     * One lease time per engine. With the shorter one, a paused holder depends on its renewals. With the longer one,
+     * the grants finish in time only if releases are sent.
      */
     private static final List<Duration> LEASES_OF_ENGINES = List.of(LEASE, Duration.ofSeconds(1));
 
     private static final Duration LONGEST_LEASE = Duration.ofSeconds(1);
 
-    /** How long a lock is kept for the next holder until that renews it: the lease, but at most two seconds. */
+    /** How long a lock is reserved for the next holder before its first renewal: the lease, but at most two seconds. */
     private static final Duration LONGEST_CLAIM_TIME = LONGEST_LEASE;
 
     private static final Duration JITTER = Duration.ofMillis(100);
 
-    /** How long a dead claim, or one whose message was lost, may delay the next one. */
+    /** How long a dead claim, or one whose notification was lost, may delay the next one. */
     private static final Duration SAFETY_PERIOD = LONGEST_LEASE.plus(JITTER).plus(LONGEST_CLAIM_TIME);
 
-    /** How many of these one claim meets at most: one claim in ten is like that, and about five wait for a lock. */
+    /**
+     * The maximum number of such claims ahead of a waiter: one claim in ten is affected, and about five wait per lock.
+     */
     private static final int DEAD_AHEAD = 5;
 
-    /** What a busy machine may need for all other claims. */
+    /** The time that a busy machine may need for all other claims. */
     private static final Duration SLACK = Duration.ofSeconds(15);
 
     private static final Duration LONGEST_WAIT =
             SAFETY_PERIOD.multipliedBy(DEAD_AHEAD).plus(SLACK);
 
-    /** After three quarters of it a claim asks once more, whatever happened: that would be far too late. */
-    private static final Duration PATIENT = Duration.ofSeconds(40);
+    /** Long enough that the unconditional retry at three quarters of the wait time comes too late to pass the test. */
+    private static final Duration LONG_WAIT_TIME = Duration.ofSeconds(40);
 
     private enum Event {
         MESSAGE_LOST,
@@ -95,8 +97,8 @@ class RedisStressTests extends AbstractRedisTests {
     @Test
     @Tag("faults")
     @Timeout(value = 5, unit = TimeUnit.MINUTES) // longer than the limits below, so that the history is verified
-    @SuppressWarnings("SystemOut") // the seed is needed to try again
-    void locksStayExclusiveAndNoWaiterIsForgotten() throws Exception {
+    @SuppressWarnings("SystemOut") // the seed is needed to reproduce a failure
+    void locksStayExclusiveAndNoWaiterStarves() throws Exception {
         long seed = Long.getLong("storm.seed", 1);
         System.out.println("Seed of the stress test: " + seed);
         for (Event event : Event.values()) {
@@ -129,13 +131,13 @@ class RedisStressTests extends AbstractRedisTests {
         threads.shutdown();
 
         try {
-            await().atMost(AT_MOST).until(() -> grants.get() >= GRANTS || all.isDone());
+            await().atMost(RUN_TIMEOUT).until(() -> grants.get() >= GRANTS || all.isDone());
         } finally {
             grants.addAndGet(GRANTS); // ends the workers
             history.verify(); // a violation takes precedence over a timeout
         }
         try {
-            all.get(2 * PATIENT.toSeconds(), TimeUnit.SECONDS);
+            all.get(2 * LONG_WAIT_TIME.toSeconds(), TimeUnit.SECONDS);
         } finally {
             history.verify();
         }
@@ -158,7 +160,9 @@ class RedisStressTests extends AbstractRedisTests {
                 LockEngine.builder(backend).leaseTime(LEASE.multipliedBy(2)).build());
     }
 
-    /** Holds each lock up to its deadline. If that was counted from the reply, the next holder gets the lock before it. */
+    /**
+     * Holds each lock up to its deadline. If the deadline were counted from the reply, the next holder would overlap.
+     */
     private void outliveLeases(LockEngine engine, Random random) {
         while (grants.get() < GRANTS) {
             ask(engine, LockRequest.of("lock-" + random.nextInt(LOCKS)).waitTime(LONGEST_LEASE))
@@ -181,7 +185,7 @@ class RedisStressTests extends AbstractRedisTests {
     }
 
     private LossyClient unreliable(LossyClient client, Random random) {
-        client.postman((message, inbox) -> {
+        client.delivery((message, inbox) -> {
             int dice = random.nextInt(100);
             if (dice < 2) {
                 count(Event.MESSAGE_LOST);
@@ -202,7 +206,7 @@ class RedisStressTests extends AbstractRedisTests {
                     .withTokens(1 + random.nextInt(3));
             if (random.nextInt(50) == 0) {
                 count(Event.WAITER_DIED);
-                answer(() -> client.replay(claim.withWaitTime(Duration.ofSeconds(1)), "no-listener"));
+                withRetries(() -> client.replay(claim.withWaitTime(Duration.ofSeconds(1)), "no-listener"));
             } else {
                 attempt(client, claim, random);
             }
@@ -212,9 +216,9 @@ class RedisStressTests extends AbstractRedisTests {
     private void attempt(LossyClient client, LockClaim claim, Random random) {
         long since = System.nanoTime();
         boolean withdrawn = random.nextInt(10) == 0;
-        Duration patience = withdrawn ? Duration.ofMillis(random.nextInt(20)) : PATIENT.plus(PATIENCE);
-        Optional<LockGrant> granted = answer(() ->
-                client.acquire(claim).completeOnTimeout(Optional.empty(), patience.toMillis(), TimeUnit.MILLISECONDS));
+        Duration timeout = withdrawn ? Duration.ofMillis(random.nextInt(20)) : LONG_WAIT_TIME.plus(TIMEOUT);
+        Optional<LockGrant> granted = withRetries(() ->
+                client.acquire(claim).completeOnTimeout(Optional.empty(), timeout.toMillis(), TimeUnit.MILLISECONDS));
         if (withdrawn) {
             count(Event.WITHDRAWN);
         } else {
@@ -229,7 +233,7 @@ class RedisStressTests extends AbstractRedisTests {
         if (granted.isPresent() && random.nextInt(100) == 0) {
             count(Event.HOLDER_DIED);
         } else {
-            answer(() -> client.release(claim));
+            withRetries(() -> client.release(claim));
         }
     }
 
@@ -256,21 +260,21 @@ class RedisStressTests extends AbstractRedisTests {
     }
 
     private static Duration waitTime(Random random) {
-        return random.nextInt(5) == 0 ? PATIENT : Duration.ofMillis(random.nextInt(300));
+        return random.nextInt(5) == 0 ? LONG_WAIT_TIME : Duration.ofMillis(random.nextInt(300));
     }
 
-    /** A claim that waits for longer than all others may take gets the lock. */
+    /** Checks that a claim gets the lock if its wait time is longer than all others can take. */
     private static void checkWait(Duration waitTime, boolean granted, long since) {
-        boolean patient = waitTime.equals(PATIENT);
+        boolean waitsLong = waitTime.equals(LONG_WAIT_TIME);
         assertThat(Duration.ofNanos(System.nanoTime() - since))
-                .as("how long a claim waited that had %s", waitTime)
-                .isLessThan(patient ? LONGEST_WAIT : waitTime.plus(PATIENCE));
-        assertThat(granted || !patient)
-                .as("a claim was granted that had %s", waitTime)
+                .as("wait of a claim with a wait time of %s", waitTime)
+                .isLessThan(waitsLong ? LONGEST_WAIT : waitTime.plus(TIMEOUT));
+        assertThat(granted || !waitsLong)
+                .as("a claim with a wait time of %s was granted", waitTime)
                 .isTrue();
     }
 
-    /** On a busy machine a short wait time may be over before the server replies, which is an error of its own. */
+    /** On a busy machine, a short wait time may expire before the server replies, which causes an exception. */
     private static Optional<Lease> ask(LockEngine engine, LockRequest request) {
         try {
             return engine.tryAcquire(request);
@@ -279,8 +283,8 @@ class RedisStressTests extends AbstractRedisTests {
         }
     }
 
-    /** On a busy machine a connection may be silent for so long that its commands fail. Repeats them, as an engine does. */
-    private static <T> T answer(Supplier<CompletableFuture<T>> call) {
+    /** Retries a failed call, as the engine does: on a busy machine, a connection may stall until its commands fail. */
+    private static <T> T withRetries(Supplier<CompletableFuture<T>> call) {
         try {
             return call.get().join();
         } catch (CompletionException e) {

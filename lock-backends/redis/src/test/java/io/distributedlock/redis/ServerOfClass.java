@@ -8,7 +8,7 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Starts a Redis for each test class, because classes run at the same time. */
+/** Starts one Redis per test class, because classes run concurrently. */
 final class ServerOfClass implements BeforeAllCallback, BeforeEachCallback, AfterAllCallback {
 
     /** Marks a test class that runs on the embedded Redis even if another one is on the PATH. */

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.api.sync.RedisCommands;
 
-/** Moves a hash slot to another server, in steps between which a test can look. */
+/** Migrates a hash slot to another server in separate steps, so that a test can check the state in between. */
 final class SlotMove {
 
     private final int slot;
@@ -13,7 +13,7 @@ final class SlotMove {
     private final RedisURI target;
     private final RedisCommands<String, String> to;
 
-    /** @param target where the last argument is connected to */
+    /** @param target the address of the server that {@code to} is connected to */
     SlotMove(int slot, RedisCommands<String, String> from, RedisURI target, RedisCommands<String, String> to) {
         this.slot = slot;
         this.from = from;

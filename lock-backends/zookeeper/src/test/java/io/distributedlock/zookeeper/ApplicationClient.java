@@ -29,14 +29,14 @@ record ApplicationClient(CuratorFramework curator) implements AutoCloseable {
         return new ApplicationClient(curator);
     }
 
-    /** Keeps its connection to a server that has lost the others. */
-    static ApplicationClient readingOnly(String address) {
+    /** Creates a client that stays connected to a partitioned, read-only server. */
+    static ApplicationClient allowingReadOnly(String address) {
         CuratorFramework curator = builder(address).canBeReadOnly(true).build();
         curator.start();
         return new ApplicationClient(curator);
     }
 
-    /** All users get these permissions for what it creates, and no others. */
+    /** Creates a client whose nodes grant exactly these permissions to all users. */
     static ApplicationClient allowed(String address, int permissions) {
         List<ACL> acl = List.of(new ACL(permissions, ZooDefs.Ids.ANYONE_ID_UNSAFE));
         CuratorFramework curator = builder(address)
@@ -56,7 +56,7 @@ record ApplicationClient(CuratorFramework curator) implements AutoCloseable {
         return new ApplicationClient(curator);
     }
 
-    /** Returns the same client, which counts the requests it is given. */
+    /** Returns a wrapper of the client that counts its requests. */
     CuratorFramework counting(AtomicInteger requests) {
         return (CuratorFramework) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {CuratorFramework.class}, (proxy, method, arguments) -> {

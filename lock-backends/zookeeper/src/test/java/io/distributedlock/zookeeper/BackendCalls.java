@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
-/** What tests do with a backend. */
+/** Test helpers for calling a backend. */
 final class BackendCalls {
 
     static final HolderInfo WHO = new HolderInfo("orders & co", "host:1", "main=1");
@@ -32,7 +32,7 @@ final class BackendCalls {
     }
 
     /** Returns a claim that waits for longer than any test lasts. */
-    static LockClaim patient(String name) {
+    static LockClaim waitingClaim(String name) {
         return claim(name).withWaitTime(LONG);
     }
 
@@ -45,7 +45,7 @@ final class BackendCalls {
         return get(backend.release(claim, Duration.ZERO));
     }
 
-    /** Polls every 10 ms: most of what tests wait for comes within a few. */
+    /** Polls every 10 ms, because most conditions are met within a few milliseconds. */
     static ConditionFactory await() {
         return Awaitility.await()
                 .atMost(Duration.ofSeconds(30))

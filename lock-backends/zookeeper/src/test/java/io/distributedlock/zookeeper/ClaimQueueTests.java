@@ -60,7 +60,7 @@ class ClaimQueueTests {
     }
 
     @Test
-    void nodesWithoutANumberAreNoClaims() {
+    void nodesWithoutANumberAreNotClaims() {
         ClaimQueue queue = queue("foreign", "foreign#", "a#s0#x", "a#0000000002");
 
         assertThat(queue.holders()).extracting(ClaimPath::holderId).containsExactly("a");

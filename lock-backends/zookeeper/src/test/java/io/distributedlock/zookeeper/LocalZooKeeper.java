@@ -95,7 +95,7 @@ final class LocalZooKeeper implements AutoCloseable {
         return "127.0.0.1:" + port;
     }
 
-    /** Refuses writes as if a quota were used up. The setting for real quotas applies to all servers of a JVM. */
+    /** Rejects writes as if a quota were exceeded. The setting for real quotas applies to all servers of a JVM. */
     void fill(boolean full) {
         this.full = full;
     }
@@ -109,7 +109,7 @@ final class LocalZooKeeper implements AutoCloseable {
         return Set.copyOf(server.getZKDatabase().getSessions());
     }
 
-    /** Does now what servers do every minute. */
+    /** Deletes empty containers now; a server does so once a minute. */
     void deleteEmptyContainers() throws InterruptedException {
         new ContainerManager(
                         server.getZKDatabase(),
@@ -143,7 +143,7 @@ final class LocalZooKeeper implements AutoCloseable {
         return List.copyOf(children);
     }
 
-    /** Returns how many requests of each kind have come since the last call. */
+    /** Returns the number of requests of each type since the last call. */
     Map<String, Integer> requests() {
         Map<String, Integer> since = takeRequests();
         Integer proofs = since.remove(PROOF);
@@ -153,7 +153,7 @@ final class LocalZooKeeper implements AutoCloseable {
         return since;
     }
 
-    /** As {@link #requests}, without the deletes by which a holder proves its session: how many there are depends on the time taken. */
+    /** Like {@link #requests}, but without the deletes that confirm a session, whose number depends on timing. */
     Map<String, Integer> requestsWithoutProofs() {
         Map<String, Integer> since = takeRequests();
         since.remove(PROOF);
@@ -178,7 +178,7 @@ final class LocalZooKeeper implements AutoCloseable {
         return kinds;
     }
 
-    /** Drops all watches without telling their clients, whose notifications are then lost. */
+    /** Drops all watches without informing the clients, so their notifications are lost. */
     void dropWatches() {
         connections.getConnections().forEach(tree()::removeCnxn);
     }

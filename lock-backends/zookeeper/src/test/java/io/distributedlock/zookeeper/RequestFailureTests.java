@@ -19,7 +19,7 @@ class RequestFailureTests {
         "QUOTAEXCEEDED, setquota",
         "UNIMPLEMENTED, 3.5"
     })
-    void aRefusalThatOnlyAPersonCanMendNamesTheFix(Code code, String fix) {
+    void aPermanentFailureNamesTheFix(Code code, String fix) {
         assertThat(new RequestFailure(code, "/locks/shop")).hasMessageContainingAll("/locks/shop", fix);
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SessionProofTests {
 
-    /** Any value: nanoTime readings may be negative and may overflow. */
+    /** An arbitrary value: nanoTime readings may be negative and may overflow. */
     private final long t0 = Long.MAX_VALUE - 1_000_000_000L;
 
     private final SessionProof proof = new SessionProof();

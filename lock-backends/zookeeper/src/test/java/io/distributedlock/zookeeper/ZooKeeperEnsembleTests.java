@@ -4,7 +4,7 @@ import static io.distributedlock.zookeeper.BackendCalls.await;
 import static io.distributedlock.zookeeper.BackendCalls.claim;
 import static io.distributedlock.zookeeper.BackendCalls.get;
 import static io.distributedlock.zookeeper.BackendCalls.grant;
-import static io.distributedlock.zookeeper.BackendCalls.patient;
+import static io.distributedlock.zookeeper.BackendCalls.waitingClaim;
 import static io.distributedlock.zookeeper.BackendCalls.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -83,7 +83,7 @@ class ZooKeeperEnsembleTests {
     void aWaiterOutlivesTheServerItIsConnectedTo() throws Exception {
         LockClaim holder = claim("waited");
         LockGrant grant = grant(two, holder);
-        CompletableFuture<Optional<LockGrant>> waits = one.acquire(patient("waited"));
+        CompletableFuture<Optional<LockGrant>> waits = one.acquire(waitingClaim("waited"));
         await().ignoreExceptions()
                 .until(() -> get(two.inspect("waited")).waiters().size() == 1);
         get(one.inspect("waited")); // replies come in order, so no request of the waiter can fail with its server

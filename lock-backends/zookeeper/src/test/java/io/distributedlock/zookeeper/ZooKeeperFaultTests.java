@@ -4,7 +4,7 @@ import static io.distributedlock.zookeeper.BackendCalls.await;
 import static io.distributedlock.zookeeper.BackendCalls.claim;
 import static io.distributedlock.zookeeper.BackendCalls.get;
 import static io.distributedlock.zookeeper.BackendCalls.grant;
-import static io.distributedlock.zookeeper.BackendCalls.patient;
+import static io.distributedlock.zookeeper.BackendCalls.waitingClaim;
 import static io.distributedlock.zookeeper.BackendCalls.release;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -73,7 +73,7 @@ class ZooKeeperFaultTests {
     void theEndOfASessionEndsAllItsLeasesAndOtherInstancesGetTheLocks() throws Exception {
         LockGrant a = grant(one, claim("a"));
         LockGrant b = grant(one, claim("b"));
-        CompletableFuture<Optional<LockGrant>> waits = two.acquire(patient("a"));
+        CompletableFuture<Optional<LockGrant>> waits = two.acquire(waitingClaim("a"));
 
         endSessionOf(one);
 
@@ -95,7 +95,7 @@ class ZooKeeperFaultTests {
     void aDisconnectedWaiterGetsTheLockThatWasReleasedMeanwhile() throws Exception {
         LockClaim holder = claim("a");
         grant(two, holder);
-        CompletableFuture<Optional<LockGrant>> waits = one.acquire(patient("a"));
+        CompletableFuture<Optional<LockGrant>> waits = one.acquire(waitingClaim("a"));
         awaitWaiter("/locks/shop/a");
 
         proxy.breakDown();
@@ -137,7 +137,7 @@ class ZooKeeperFaultTests {
             await().until(() -> !client.curator().getZookeeperClient().isConnected());
             requests.set(0);
 
-            CompletableFuture<Optional<LockGrant>> acquired = backend.acquire(patient("b"));
+            CompletableFuture<Optional<LockGrant>> acquired = backend.acquire(waitingClaim("b"));
             CompletableFuture<Boolean> released = backend.release(held, Duration.ZERO);
             assertThatThrownBy(() -> get(acquired)).cause().hasMessageContaining("not connected to ZooKeeper");
             assertThatThrownBy(() -> get(released)).cause().hasMessageContaining("not connected to ZooKeeper");
@@ -164,7 +164,7 @@ class ZooKeeperFaultTests {
     void aWaiterWhoseSessionEndsEntersTheQueueAgain() throws Exception {
         LockClaim holder = claim("a");
         grant(two, holder);
-        CompletableFuture<Optional<LockGrant>> waits = one.acquire(patient("a"));
+        CompletableFuture<Optional<LockGrant>> waits = one.acquire(waitingClaim("a"));
         awaitWaiter("/locks/shop/a");
         get(one.inspect("a")); // replies come in order, so no request of the waiter can fail with the session
 
@@ -178,7 +178,7 @@ class ZooKeeperFaultTests {
     @Test
     void leasesAndWaitersSurviveARestartOfTheServer() throws Exception {
         LockGrant grant = grant(one, claim("a"));
-        CompletableFuture<Optional<LockGrant>> waits = two.acquire(patient("a"));
+        CompletableFuture<Optional<LockGrant>> waits = two.acquire(waitingClaim("a"));
         awaitWaiter("/locks/shop/a");
         long session = one.session();
 
@@ -226,7 +226,7 @@ class ZooKeeperFaultTests {
     @Test
     void aConnectionThatBreaksRightBeforeARenewalShortensTheLeaseByASecondAtMost() throws Exception {
         try (LockEngine engine = LockEngine.builder(one).build()) {
-            // The requests of the engine's startup, and of its cleanup, prove the session too.
+            // The engine's startup and cleanup requests also confirm the session.
             await().pollDelay(Duration.ofMillis(500))
                     .until(() -> server.children("/locks/shop").isEmpty());
             await().pollDelay(Duration.ofSeconds(1))
@@ -241,12 +241,12 @@ class ZooKeeperFaultTests {
             // Counted from the grant, the lease would end after 6 s: two thirds of the session, less a margin.
             await().until(() -> {
                 boolean held = lease.isHeld();
-                boolean over = System.nanoTime() - end >= 0;
-                if (!held && !over) {
+                boolean elapsed = System.nanoTime() - end >= 0;
+                if (!held && !elapsed) {
                     // A lease that ends early is safe, and a stalled machine sends the last heartbeat late.
                     throw new TimeoutException("No heartbeat in time to hold the lock for 6.5 s");
                 }
-                return over;
+                return elapsed;
             });
             proxy.restore();
             lease.release();
@@ -278,7 +278,7 @@ class ZooKeeperFaultTests {
         try (ApplicationClient client = ApplicationClient.started(proxy.address(), "")) {
             ZooKeeperLockBackend retrying = new ZooKeeperLockBackend(client.curator(), "/locks", "shop");
             get(retrying.check());
-            LockClaim claim = patient("a");
+            LockClaim claim = waitingClaim("a");
             proxy.loseReplies();
             CompletableFuture<Optional<LockGrant>> lost = retrying.acquire(claim);
             await().until(() -> server.children("/locks/shop/a").size() == 1);
@@ -304,17 +304,17 @@ class ZooKeeperFaultTests {
         assertThat(get(lost)).isEmpty();
         proxy.cut();
 
-        assertThat(get(orAgain(withdrawn, claim, 400))).isTrue();
+        assertThat(get(withRetries(withdrawn, claim, 400))).isTrue();
         grant(two, claim("a"));
         await().untilAsserted(() -> assertThat(one.claims()).isZero());
     }
 
-    /** Repeats the release as the engine does: requests fail while the client closes a broken connection. */
-    private CompletableFuture<Boolean> orAgain(CompletableFuture<Boolean> release, LockClaim claim, int times) {
+    /** Retries the release as the engine does: requests fail while the client closes a broken connection. */
+    private CompletableFuture<Boolean> withRetries(CompletableFuture<Boolean> release, LockClaim claim, int times) {
         return times == 0
                 ? release
                 : release.exceptionallyComposeAsync(
-                        failure -> orAgain(one.release(claim, Duration.ZERO), claim, times - 1),
+                        failure -> withRetries(one.release(claim, Duration.ZERO), claim, times - 1),
                         CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS));
     }
 
@@ -391,7 +391,7 @@ class ZooKeeperFaultTests {
         server.requests();
         List<CompletableFuture<Optional<LockGrant>>> callers = new ArrayList<>();
         for (int i = 0; i < 1000; i++) {
-            callers.add(one.acquire(patient("caller:" + i)));
+            callers.add(one.acquire(waitingClaim("caller:" + i)));
         }
         proxy.restore();
 
@@ -423,7 +423,7 @@ class ZooKeeperFaultTests {
     @Test
     void waitersOfAClosedBackendLeaveTheQueue() throws Exception {
         grant(two, claim("a"));
-        CompletableFuture<Optional<LockGrant>> waits = one.acquire(patient("a"));
+        CompletableFuture<Optional<LockGrant>> waits = one.acquire(waitingClaim("a"));
         await().ignoreExceptions().until(() -> get(two.inspect("a")).waiters().size() == 1);
 
         one.close();

@@ -64,7 +64,7 @@ class ZooKeeperFixture implements BackendFixture {
     }
 
     private void awaitSessionAfter(long session) {
-        // The client may need several attempts, with a pause before each.
+        // The client may need several attempts, with a backoff before each.
         Duration reconnect = patience().multipliedBy(6);
         await().atMost(reconnect).until(() -> one.session() != session && one.session() != 0);
         await().atMost(reconnect).ignoreExceptions().until(() -> one.check().get() != null);

@@ -51,7 +51,7 @@ class ZooKeeperHealthTests {
 
     @Test
     @Tag("timing")
-    void aHealthCheckAcquiresALockOfItsOwnAndLeavesNothingBehind() throws Exception {
+    void aHealthCheckAcquiresADedicatedLockAndLeavesNothingBehind() throws Exception {
         grant(backend, claim("a"));
         server.requests();
 

@@ -4,7 +4,7 @@ import static io.distributedlock.zookeeper.BackendCalls.await;
 import static io.distributedlock.zookeeper.BackendCalls.claim;
 import static io.distributedlock.zookeeper.BackendCalls.get;
 import static io.distributedlock.zookeeper.BackendCalls.grant;
-import static io.distributedlock.zookeeper.BackendCalls.patient;
+import static io.distributedlock.zookeeper.BackendCalls.waitingClaim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.distributedlock.spi.LockClaim;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A leader that the others have left, and that does not know it yet. */
+/** A leader that is partitioned from its followers and has not noticed yet. */
 @Tag("topologies")
 class ZooKeeperLeaderTests {
 
@@ -39,7 +39,7 @@ class ZooKeeperLeaderTests {
             awaitReply(two);
             LockGrant held = grant(one, claim("order"));
             AtomicLong end = new AtomicLong(held.validFromNanos() + held.lease().toNanos());
-            CompletableFuture<LockGrant> next = acquire(two, patient("order"));
+            CompletableFuture<LockGrant> next = acquire(two, waitingClaim("order"));
             await().ignoreExceptions()
                     .until(() -> get(one.inspect("order")).waiters().size() == 1);
 
@@ -65,7 +65,7 @@ class ZooKeeperLeaderTests {
         await().ignoreExceptions().until(() -> get(backend.check()) != null);
     }
 
-    /** Asks again when the connection breaks, as the engine does. */
+    /** Retries when the connection breaks, as the engine does. */
     private static CompletableFuture<LockGrant> acquire(ZooKeeperLockBackend backend, LockClaim claim) {
         return backend.acquire(claim)
                 .thenApply(Optional::orElseThrow)

@@ -4,7 +4,7 @@ import static io.distributedlock.zookeeper.BackendCalls.await;
 import static io.distributedlock.zookeeper.BackendCalls.claim;
 import static io.distributedlock.zookeeper.BackendCalls.get;
 import static io.distributedlock.zookeeper.BackendCalls.grant;
-import static io.distributedlock.zookeeper.BackendCalls.patient;
+import static io.distributedlock.zookeeper.BackendCalls.waitingClaim;
 import static io.distributedlock.zookeeper.BackendCalls.release;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -81,13 +81,13 @@ class ZooKeeperLockBackendTests {
     }
 
     @Test
-    void aLongLeaseIsCutToTwoThirdsOfTheSession() throws Exception {
+    void aLongLeaseIsCappedAtTwoThirdsOfTheSession() throws Exception {
         assertThat(grant(one, claim("long")).lease())
                 .isEqualTo(Duration.ofSeconds(10).multipliedBy(2).dividedBy(3));
     }
 
     @Test
-    void aShortLeaseIsNotCut() throws Exception {
+    void aShortLeaseIsNotCapped() throws Exception {
         LockGrant grant = grant(one, claim("short").withLeaseTime(Duration.ofMillis(100)));
 
         assertThat(grant.lease()).isEqualTo(Duration.ofMillis(100));
@@ -116,11 +116,11 @@ class ZooKeeperLockBackendTests {
     }
 
     @Test
-    void aClaimBeyondTheNumbersOfZooKeeperIsRefusedUntilTheLockWasFree() throws Exception {
+    void aClaimAfterASequenceOverflowIsRefusedUntilTheLockWasFree() throws Exception {
         LockClaim holder = claim("endless");
         grant(one, holder);
         server.tree().getNode(base + "/endless").stat.setCversion(Integer.MAX_VALUE);
-        LockClaim late = patient("endless");
+        LockClaim late = waitingClaim("endless");
 
         assertThatThrownBy(() -> get(two.acquire(late)))
                 .cause()
@@ -135,11 +135,11 @@ class ZooKeeperLockBackendTests {
     void aReleaseLeavesNothingInAnyPhaseOfAClaim() throws Exception {
         LockClaim holder = claim("phases");
         grant(one, holder);
-        LockClaim atOnce = patient("phases");
+        LockClaim atOnce = waitingClaim("phases");
         CompletableFuture<Optional<LockGrant>> sent = two.acquire(atOnce);
         assertThat(release(two, atOnce)).isFalse();
         assertThat(get(sent)).isEmpty();
-        LockClaim waiting = patient("phases");
+        LockClaim waiting = waitingClaim("phases");
         CompletableFuture<Optional<LockGrant>> waits = two.acquire(waiting);
         await().until(() -> server.watches() > 0);
         assertThat(release(two, waiting)).isFalse();
@@ -213,7 +213,7 @@ class ZooKeeperLockBackendTests {
     void anInspectionShowsTheHolderItsTokenAndTheTimeOfTheGrant() throws Exception {
         Instant before = Instant.now().minusSeconds(30);
         LockGrant grant = grant(one, claim("seen"));
-        CompletableFuture<Optional<LockGrant>> waits = two.acquire(patient("seen"));
+        CompletableFuture<Optional<LockGrant>> waits = two.acquire(waitingClaim("seen"));
         await().untilAsserted(
                         () -> assertThat(get(one.inspect("seen")).waiters()).hasSize(1));
 

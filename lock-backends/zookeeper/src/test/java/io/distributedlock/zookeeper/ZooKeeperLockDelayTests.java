@@ -33,10 +33,10 @@ class ZooKeeperLockDelayTests {
     private static final Duration SESSION = Duration.ofSeconds(4);
     private static final Duration DELAY = Duration.ofMillis(2500);
 
-    /** Two thirds of what the delay leaves of the session. */
+    /** Two thirds of the session time that remains after the lock-delay. */
     private static final Duration LEASE = Duration.ofSeconds(1);
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private LocalZooKeeper server;
     private TcpProxy proxy;
@@ -66,13 +66,13 @@ class ZooKeeperLockDelayTests {
     @Tag("faults")
     void theLockOfASilentHolderPassesOnNoSoonerThanTheLockDelayAfterItsLease() throws Exception {
         LockGrant silent = grant(one, delayed("a"));
-        long over = silent.validFromNanos() + silent.lease().toNanos();
+        long expiry = silent.validFromNanos() + silent.lease().toNanos();
         CompletableFuture<Optional<LockGrant>> waits = two.acquire(waiting("a"));
 
         proxy.breakDown();
 
         LockGrant next = get(waits).orElseThrow();
-        assertThat(since(over)).isBetween(DELAY, PATIENCE);
+        assertThat(since(expiry)).isBetween(DELAY, TIMEOUT);
         assertThat(next.token()).isGreaterThan(silent.token());
     }
 
@@ -99,9 +99,9 @@ class ZooKeeperLockDelayTests {
 
         LockGrant next = get(two.acquire(waiting("a"))).orElseThrow();
 
-        assertThat(since(since)).isBetween(DELAY, PATIENCE);
+        assertThat(since(since)).isBetween(DELAY, TIMEOUT);
         assertThat(next.token()).isGreaterThan(lost.token());
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(one.claims()).isZero());
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(one.claims()).isZero());
     }
 
     @Test
@@ -112,7 +112,7 @@ class ZooKeeperLockDelayTests {
         get(two.forceRelease("a"));
         LockGrant next = grant(two, delayed("a"));
 
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(one.claims()).isZero());
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(one.claims()).isZero());
 
         assertThat(get(two.renew(List.of(next)))).singleElement().isInstanceOf(Renewal.Renewed.class);
     }
@@ -141,9 +141,9 @@ class ZooKeeperLockDelayTests {
 
         assertThatThrownBy(() -> get(one.acquire(claim("b")))).cause().hasMessageContaining("is closed");
         assertThat(get(two.acquire(waiting("a")))).isPresent();
-        assertThat(since(since)).isBetween(DELAY, PATIENCE);
+        assertThat(since(since)).isBetween(DELAY, TIMEOUT);
         // The client was closed, too: otherwise it would keep its session.
-        await().atMost(PATIENCE).until(() -> !server.sessions().contains(session));
+        await().atMost(TIMEOUT).until(() -> !server.sessions().contains(session));
     }
 
     @Test
@@ -162,14 +162,14 @@ class ZooKeeperLockDelayTests {
     void aReleasedOrDeadWaiterCausesNoLockDelay() throws Exception {
         LockClaim holder = delayed("a");
         grant(two, holder);
-        LockClaim withdrawn = delayed("a").withWaitTime(PATIENCE);
+        LockClaim withdrawn = delayed("a").withWaitTime(TIMEOUT);
         CompletableFuture<Optional<LockGrant>> waited = one.acquire(withdrawn);
-        var unused = one.acquire(delayed("a").withWaitTime(PATIENCE));
+        var unused = one.acquire(delayed("a").withWaitTime(TIMEOUT));
         await().until(() -> get(two.inspect("a")).waiters().size() == 2);
         assertThat(get(one.release(withdrawn, DELAY))).isFalse();
         assertThat(get(waited)).isEmpty();
         proxy.breakDown();
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> get(two.inspect("a")).waiters().size() == 0);
 
@@ -214,7 +214,7 @@ class ZooKeeperLockDelayTests {
     }
 
     private static LockClaim waiting(String name) {
-        return claim(name).withWaitTime(PATIENCE);
+        return claim(name).withWaitTime(TIMEOUT);
     }
 
     private static Duration since(long nanos) {

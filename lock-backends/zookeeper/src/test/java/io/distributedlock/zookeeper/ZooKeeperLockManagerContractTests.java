@@ -28,7 +28,7 @@ class ZooKeeperLockManagerContractTests extends LockManagerContract {
     protected BackendFixture newFixture() throws Exception {
         return new ZooKeeperFixture(server) {
 
-            /** These are locked one after the other, each with several writes to disk. */
+            /** These names are locked sequentially, each with several disk writes. */
             @Override
             public int manyNames() {
                 return 500;

@@ -111,7 +111,7 @@ class ZooKeeperNoteTests {
     }
 
     @Test
-    void aLockWithANoteRecoversFromTheEndOfItsNumbers() throws Exception {
+    void aLockWithANoteRecoversFromASequenceOverflow() throws Exception {
         get(backend.leaveNote("endless", 1, "page 7"));
         Optional<LockInfo.Note> note = get(backend.note("endless", 0));
         statOf("endless").setCversion(Integer.MAX_VALUE);

@@ -2,7 +2,7 @@ package io.distributedlock.zookeeper;
 
 import static io.distributedlock.zookeeper.BackendCalls.await;
 import static io.distributedlock.zookeeper.BackendCalls.get;
-import static io.distributedlock.zookeeper.BackendCalls.patient;
+import static io.distributedlock.zookeeper.BackendCalls.waitingClaim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,14 +17,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** A server that has lost the others still replies to reads of clients that allow it. */
+/** A server that has lost its quorum still serves reads to clients that allow read-only mode. */
 @Tag("topologies")
 @Isolated("Its system property applies to all servers of this JVM")
 class ZooKeeperReadOnlyTests {
 
     private static final String READ_ONLY_MODE = "readonlymode.enabled";
 
-    /** The read-only mode of an ensemble needs sessions that a server keeps for itself. */
+    /** The read-only mode of an ensemble requires local sessions. */
     private static final Map<String, Object> SETTINGS =
             Map.of("localSessionsEnabled", "true", "localSessionsUpgradingEnabled", "true");
 
@@ -38,9 +38,9 @@ class ZooKeeperReadOnlyTests {
             InstanceSpec[] servers = ensemble.getInstances().toArray(InstanceSpec[]::new);
             ensemble.killServer(servers[1]);
             ensemble.killServer(servers[2]);
-            try (ApplicationClient client = ApplicationClient.readingOnly("127.0.0.1:" + servers[0].getPort())) {
+            try (ApplicationClient client = ApplicationClient.allowingReadOnly("127.0.0.1:" + servers[0].getPort())) {
                 ZooKeeperLockBackend backend = new ZooKeeperLockBackend(client.curator(), "/locks", "shop");
-                LockClaim claim = patient("a");
+                LockClaim claim = waitingClaim("a");
                 // The server closes its connections until it has given up the election.
                 var curator = client.curator().getZookeeperClient();
                 await().until(() ->

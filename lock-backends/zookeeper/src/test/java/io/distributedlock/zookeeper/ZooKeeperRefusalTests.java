@@ -4,7 +4,7 @@ import static io.distributedlock.zookeeper.BackendCalls.await;
 import static io.distributedlock.zookeeper.BackendCalls.claim;
 import static io.distributedlock.zookeeper.BackendCalls.get;
 import static io.distributedlock.zookeeper.BackendCalls.grant;
-import static io.distributedlock.zookeeper.BackendCalls.patient;
+import static io.distributedlock.zookeeper.BackendCalls.waitingClaim;
 import static io.distributedlock.zookeeper.BackendCalls.release;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -116,10 +116,10 @@ class ZooKeeperRefusalTests {
                 ApplicationClient administrator = ApplicationClient.started(server.address(), "")) {
             LockClaim holder = claim("a");
             grant(one, holder);
-            LockClaim deleted = patient("a");
+            LockClaim deleted = waitingClaim("a");
             CompletableFuture<Optional<LockGrant>> second = two.acquire(deleted);
             await().until(() -> get(one.inspect("a")).waiters().size() == 1);
-            CompletableFuture<Optional<LockGrant>> third = three.acquire(patient("a"));
+            CompletableFuture<Optional<LockGrant>> third = three.acquire(waitingClaim("a"));
             await().until(() -> get(one.inspect("a")).waiters().size() == 2);
 
             administrator
@@ -142,7 +142,7 @@ class ZooKeeperRefusalTests {
     private static void assertRefused(ZooKeeperLockBackend backend, String reason) throws Exception {
         get(backend.inspect("unknown"));
         server.requests();
-        LockClaim claim = patient("a");
+        LockClaim claim = waitingClaim("a");
         CompletableFuture<Optional<LockGrant>> refused = backend.acquire(claim);
         assertThatThrownBy(() -> get(refused)).cause().hasMessageContaining(reason);
         get(backend.release(claim, Duration.ZERO));

@@ -4,7 +4,7 @@ import static io.distributedlock.zookeeper.BackendCalls.await;
 import static io.distributedlock.zookeeper.BackendCalls.claim;
 import static io.distributedlock.zookeeper.BackendCalls.get;
 import static io.distributedlock.zookeeper.BackendCalls.grant;
-import static io.distributedlock.zookeeper.BackendCalls.patient;
+import static io.distributedlock.zookeeper.BackendCalls.waitingClaim;
 import static io.distributedlock.zookeeper.BackendCalls.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How many requests a lock costs, and that this few are enough. */
+/** The number of requests per lock, and that so few requests are safe. */
 class ZooKeeperRequestTests {
 
     private static final String LOCK = "busy";
@@ -162,7 +162,7 @@ class ZooKeeperRequestTests {
     void aLeaseThatBeginsLongAfterTheLastProofOfTheSessionGetsANewProof() throws Exception {
         LockClaim holder = claim(LOCK);
         grant(one, holder);
-        Waiting waiting = enter(two, patient(LOCK).withLeaseTime(Duration.ofMillis(300)));
+        Waiting waiting = enter(two, waitingClaim(LOCK).withLeaseTime(Duration.ofMillis(300)));
         await().pollDelay(Duration.ofMillis(150)).until(() -> true);
         server.requests();
         long before = System.nanoTime();
@@ -273,9 +273,9 @@ class ZooKeeperRequestTests {
         return queue;
     }
 
-    /** Returns when the new claim watches the last one before it. */
+    /** Returns once the new claim watches its predecessor. */
     private Waiting enter(ZooKeeperLockBackend backend) {
-        return enter(backend, patient(LOCK));
+        return enter(backend, waitingClaim(LOCK));
     }
 
     private Waiting enter(ZooKeeperLockBackend backend, LockClaim claim) {

@@ -4,7 +4,7 @@ import static io.distributedlock.zookeeper.BackendCalls.await;
 import static io.distributedlock.zookeeper.BackendCalls.claim;
 import static io.distributedlock.zookeeper.BackendCalls.get;
 import static io.distributedlock.zookeeper.BackendCalls.grant;
-import static io.distributedlock.zookeeper.BackendCalls.patient;
+import static io.distributedlock.zookeeper.BackendCalls.waitingClaim;
 import static io.distributedlock.zookeeper.BackendCalls.release;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** The transaction that ends a session names all its nodes, and servers have to be able to read it. */
+/** The transaction that closes a session lists all its nodes, and must stay small enough for servers to read. */
 @Execution(ExecutionMode.CONCURRENT)
 class ZooKeeperSessionLimitTests {
 
@@ -53,7 +53,7 @@ class ZooKeeperSessionLimitTests {
     void aServerStartsAgainAfterTheDeathOfAnInstanceWithAsManyLocksAsPossible() throws Exception {
         List<CompletableFuture<Optional<LockGrant>>> wanted = new ArrayList<>();
         for (int i = 0; i < TOO_MANY; i++) {
-            wanted.add(one.acquire(patient(longName(i))));
+            wanted.add(one.acquire(waitingClaim(longName(i))));
         }
         for (CompletableFuture<Optional<LockGrant>> caller : wanted) {
             get(caller.exceptionally(refused -> Optional.empty()));
@@ -67,7 +67,7 @@ class ZooKeeperSessionLimitTests {
         server.start();
         await().ignoreExceptions().until(() -> get(one.check()) != null);
 
-        assertThat(get(one.acquire(patient("a")))).isPresent();
+        assertThat(get(one.acquire(waitingClaim("a")))).isPresent();
     }
 
     @Test

@@ -4,7 +4,7 @@ import static io.distributedlock.zookeeper.BackendCalls.await;
 import static io.distributedlock.zookeeper.BackendCalls.claim;
 import static io.distributedlock.zookeeper.BackendCalls.get;
 import static io.distributedlock.zookeeper.BackendCalls.grant;
-import static io.distributedlock.zookeeper.BackendCalls.patient;
+import static io.distributedlock.zookeeper.BackendCalls.waitingClaim;
 import static io.distributedlock.zookeeper.BackendCalls.release;
 import static io.distributedlock.zookeeper.BackendCalls.shared;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -83,7 +83,7 @@ class ZooKeeperSharedLockTests {
 
     @Test
     @Tag("timing")
-    void oneListLetsAllReadersOfAnInstanceIn() throws Exception {
+    void oneListingAdmitsAllReadersOfAnInstance() throws Exception {
         LockClaim writer = claim(LOCK);
         grant(one, writer);
         List<CompletableFuture<Optional<LockGrant>>> readers = new ArrayList<>();
@@ -108,7 +108,7 @@ class ZooKeeperSharedLockTests {
         LockClaim second = shared(LOCK);
         CompletableFuture<Optional<LockGrant>> firstReads = enter(two, first);
         CompletableFuture<Optional<LockGrant>> secondReads = enter(two, second);
-        CompletableFuture<Optional<LockGrant>> nextWriter = enter(one, patient(LOCK));
+        CompletableFuture<Optional<LockGrant>> nextWriter = enter(one, waitingClaim(LOCK));
         release(one, writer);
         get(firstReads);
         get(secondReads);
@@ -126,7 +126,7 @@ class ZooKeeperSharedLockTests {
         LockClaim living = shared(LOCK);
         grant(one, living);
         grant(two, shared(LOCK));
-        CompletableFuture<Optional<LockGrant>> writer = enter(one, patient(LOCK));
+        CompletableFuture<Optional<LockGrant>> writer = enter(one, waitingClaim(LOCK));
         release(one, living);
         assertThat(get(one.acquire(shared(LOCK).withWaitTime(Duration.ofMillis(50)))))
                 .isEmpty();
@@ -203,7 +203,7 @@ class ZooKeeperSharedLockTests {
         }
     }
 
-    /** Returns when the claim waits: a reader has listed the queue when it entered, and once more with a watch. */
+    /** Returns once the claim waits. By then a reader has listed the queue twice: on entering, and with a watch. */
     private CompletableFuture<Optional<LockGrant>> enter(ZooKeeperLockBackend backend, LockClaim claim) {
         List<String> before = server.children(path);
         server.requests();

@@ -4,7 +4,7 @@ import static io.distributedlock.zookeeper.BackendCalls.await;
 import static io.distributedlock.zookeeper.BackendCalls.claim;
 import static io.distributedlock.zookeeper.BackendCalls.get;
 import static io.distributedlock.zookeeper.BackendCalls.grant;
-import static io.distributedlock.zookeeper.BackendCalls.patient;
+import static io.distributedlock.zookeeper.BackendCalls.waitingClaim;
 import static io.distributedlock.zookeeper.BackendCalls.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -123,8 +123,8 @@ class ZooKeeperStaleStateTests {
             get(polling.inspect(LOCK));
             List<String> requests = server.record(polling.session());
             CompletableFuture<Optional<LockGrant>> waiting =
-                    polling.acquire(shared ? patient(LOCK).shared(0) : patient(LOCK));
-            // The first poll finds the lock taken, and the claim goes on waiting.
+                    polling.acquire(shared ? waitingClaim(LOCK).shared(0) : waitingClaim(LOCK));
+            // The first poll finds the lock taken, and the claim keeps waiting.
             await().until(() -> requests.contains("delete"));
             int watches = shared ? 1 : 2;
             await().until(() -> server.watches() >= watches);
@@ -143,7 +143,7 @@ class ZooKeeperStaleStateTests {
         Duration lease = SESSION.minus(delay).multipliedBy(2).dividedBy(3);
         LockClaim holder = grant(one, claim(LOCK)).claim();
         CompletableFuture<Optional<LockGrant>> waiting =
-                two.acquire(patient(LOCK).withLockDelay(delay));
+                two.acquire(waitingClaim(LOCK).withLockDelay(delay));
         await().until(() -> get(one.inspect(LOCK)).waiters().size() == 1);
 
         release(one, holder);

@@ -13,12 +13,12 @@ import org.junit.jupiter.api.Test;
 
 class BallotTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final VirtualTime time = new VirtualTime();
     private final List<CompletableFuture<String>> nodes =
             Stream.generate(CompletableFuture<String>::new).limit(5).toList();
-    private final CompletableFuture<Votes> result = Ballot.count(nodes, PATIENCE, new Alarms(time, time::nanoTime));
+    private final CompletableFuture<Votes> result = Ballot.count(nodes, TIMEOUT, new Alarms(time, time::nanoTime));
 
     private void reply(String... replies) {
         for (String reply : replies) {
@@ -43,7 +43,7 @@ class BallotTests {
     @Test
     void slowNodesCanStillMakeAMajority() {
         reply("none", "none", "had");
-        time.advance(PATIENCE.dividedBy(2));
+        time.advance(TIMEOUT.dividedBy(2));
         assertThat(result).isNotDone();
 
         reply("had", "had");
@@ -52,10 +52,10 @@ class BallotTests {
     }
 
     @Test
-    void nodesThatDoNotReplyHoldNothingUpForLong() {
+    void unresponsiveNodesDelayTheOutcomeOnlyBriefly() {
         reply("had 7", "busy", "busy");
 
-        time.advance(PATIENCE);
+        time.advance(TIMEOUT);
 
         assertThat(result.join().agreed()).isEmpty();
         assertThat(result.join().count("busy")).isEqualTo(2);

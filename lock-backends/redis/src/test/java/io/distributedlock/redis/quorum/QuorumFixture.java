@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Two clients of the same nodes, in a namespace of their own. The first one reaches them through proxies. */
+/** Two clients of the same nodes, in a dedicated namespace. The first one reaches them through proxies. */
 final class QuorumFixture implements BackendFixture {
 
     private static final String NOWHERE = "redis://127.0.0.1:1";
@@ -23,7 +23,7 @@ final class QuorumFixture implements BackendFixture {
     private final LockBackend one;
     private final LockBackend two;
 
-    /** @param dead further nodes that do not reply, or not for long */
+    /** @param dead additional nodes that never reply, or soon stop replying */
     private QuorumFixture(List<String> alive, List<String> dead) throws IOException {
         List<String> far = new ArrayList<>(dead);
         List<String> near = new ArrayList<>(dead);
@@ -42,7 +42,7 @@ final class QuorumFixture implements BackendFixture {
         return new QuorumFixture(servers, List.of());
     }
 
-    /** One node more could never be reached. The last server dies when both clients have used it. */
+    /** Adds a node that is never reachable. The last server dies after both clients have used it. */
     static QuorumFixture withTwoDead(List<String> servers) throws IOException {
         int last = servers.size() - 1;
         TcpProxy dying = new TcpProxy(RedisURI.create(servers.get(last)).getPort());
@@ -79,7 +79,7 @@ final class QuorumFixture implements BackendFixture {
         nodes.forEach(node -> node.commands().del(node.keys.lock(name)));
     }
 
-    /** A call returns when a majority has replied; the other nodes may still have its requests before them. */
+    /** A call returns when a majority has replied, so its requests may still be pending on the other nodes. */
     private void awaitAllReplies() {
         one.check().join();
     }
@@ -106,7 +106,7 @@ final class QuorumFixture implements BackendFixture {
         awaitAllReplies();
         nodes.forEach(node -> {
             node.loseData();
-            node.old(); // otherwise its locks might only be forgotten, and it would not vote at first
+            node.old(); // otherwise it might have lost locks, and would not vote at first
         });
     }
 

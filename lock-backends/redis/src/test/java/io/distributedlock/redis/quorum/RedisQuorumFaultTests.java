@@ -29,11 +29,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Nodes die, forget, come back with old data, or cannot be reached. */
+/** Nodes die, lose their data, restart with stale data, or are unreachable. */
 @Tag("topologies")
 class RedisQuorumFaultTests extends ClosingTests {
 
-    /** So that a node that was started takes part again soon. */
+    /** Short, so that a restarted node soon votes again. */
     private static final Duration LONGEST_LEASE = Duration.ofSeconds(3);
 
     @RegisterExtension
@@ -101,7 +101,7 @@ class RedisQuorumFaultTests extends ClosingTests {
         proxies.subList(0, 3).forEach(TcpProxy::breakDown);
 
         assertThat(one.acquire(claim("b", LONGEST_LEASE, Duration.ZERO)))
-                .failsWithin(PATIENCE)
+                .failsWithin(TIMEOUT)
                 .withThrowableThat()
                 .withMessageContaining("No quorum: 3 of 5 Redis nodes are required, 3 are unavailable");
         assertThat(one.renew(List.of(grant)).join()).hasOnlyElementsOfType(Renewal.Unknown.class);
@@ -110,7 +110,7 @@ class RedisQuorumFaultTests extends ClosingTests {
     }
 
     @Test
-    void aNodeThatForgotALockDoesNotHelpToGrantItAgain() {
+    void aNodeThatLostALockDoesNotHelpToGrantItAgain() {
         RedisQuorumLockBackend holder = backend(3, Duration.ZERO);
         RedisQuorumLockBackend other = backend(3, Duration.ZERO);
         NODES.kill(2);
@@ -127,13 +127,13 @@ class RedisQuorumFaultTests extends ClosingTests {
     }
 
     @Test
-    void nodesThatWereStartedSayHowLongTheyTakeNoPart() {
+    void restartedNodesReportWhenTheyCanVote() {
         restart(0);
         restart(1);
         restart(2);
 
         assertThat(one.acquire(claim("a", LONGEST_LEASE, Duration.ZERO)))
-                .failsWithin(PATIENCE)
+                .failsWithin(TIMEOUT)
                 .withThrowableThat()
                 .withMessageContaining("may have restarted recently and lost locks: it can vote in");
     }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Alone, because it counts what the servers do. */
+/** Runs in isolation, because it counts the servers' commands. */
 @Isolated
 @Tag("topologies")
 class RedisQuorumTests extends ClosingTests {
@@ -82,7 +82,7 @@ class RedisQuorumTests extends ClosingTests {
         }
     }
 
-    /** Instances take turns at a few names. Returns how often each node was asked for a grant. */
+    /** Lets instances take turns on a few locks. Returns the number of acquire requests per node and grant. */
     private double rounds(List<RedisQuorumLockBackend> instances) {
         instances.forEach(instance -> turn(instance, "connects"));
         long before = scripts();
@@ -105,7 +105,7 @@ class RedisQuorumTests extends ClosingTests {
     }
 
     @Test
-    void aServerThatMissedAReleaseIsToldAgain() throws IOException {
+    void aReleaseThatAServerMissedIsRetried() throws IOException {
         TcpProxy proxy = closedAfterTheTest(new TcpProxy(nodes.get(0).uri.getPort()));
         RedisQuorumLockBackend backend = reachingTheFirstBy(proxy);
         LockClaim claim = claim("a", LONG, Duration.ZERO);
@@ -121,7 +121,7 @@ class RedisQuorumTests extends ClosingTests {
     }
 
     @Test
-    void aServerThatWasAwayWhileAClaimWaitedKeepsItsGrant() throws IOException {
+    void aServerThatWasUnreachableWhileAClaimWaitedKeepsItsGrant() throws IOException {
         TcpProxy proxy = closedAfterTheTest(new TcpProxy(nodes.get(0).uri.getPort()));
         RedisQuorumLockBackend waiting = reachingTheFirstBy(proxy);
         RedisQuorumLockBackend holding = backend(Duration.ZERO);
@@ -130,14 +130,14 @@ class RedisQuorumTests extends ClosingTests {
         CompletableFuture<Optional<LockGrant>> next = waiting.acquire(claim("a", LONG, LONG));
 
         proxy.breakDown();
-        pass(Duration.ofMillis(1500)); // it retries all the time, and withdraws what it offered
+        pass(Duration.ofMillis(1500)); // the claim keeps retrying, and withdraws its offers
         proxy.restore();
         await().ignoreExceptions().until(() -> waiting.check().join().findings().isEmpty());
         holding.release(first, Duration.ZERO).join();
 
         LockGrant grant = next.join().orElseThrow();
         await().untilAsserted(
-                        () -> { // the others may have granted it without this one
+                        () -> { // the other nodes may have granted the lock without this one
                             waiting.renew(List.of(grant)).join();
                             assertThat(nodes.get(0).stored.leftovers()).isNotEmpty();
                         });
@@ -174,7 +174,7 @@ class RedisQuorumTests extends ClosingTests {
     }
 
     @Test
-    void numbersOfNodesThatMakeNoSenseAreRefused() {
+    void invalidNodeCountsAreRejected() {
         for (List<String> uris : List.of(
                 List.<String>of(),
                 List.of("redis://a", "redis://b"),

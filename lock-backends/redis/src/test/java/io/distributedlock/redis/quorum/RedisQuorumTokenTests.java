@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** With {@code -Dcontract.grants=100000}, as many grants as the docs speak of. */
+/** {@code -Dcontract.grants=100000} runs the number of grants that the docs cite. */
 @Tag("topologies")
 class RedisQuorumTokenTests extends ClosingTests {
 
@@ -86,7 +86,7 @@ class RedisQuorumTokenTests extends ClosingTests {
                 .until(() -> instance.check().join().findings().isEmpty()));
     }
 
-    /** One after the other, each at another instance. */
+    /** Acquires the lock repeatedly, alternating between the instances. */
     private void takeTurns(String name) {
         long last = 0;
         for (int turn = 0; !ended.get(); turn++) {

@@ -25,13 +25,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Nodes whose machines have just started: their clocks are set while Redis runs already. */
+/** Nodes whose machines have just booted: their clocks are set while Redis is already running. */
 @Tag("topologies")
 class RunningTimeTests extends ClosingTests {
 
     private static final Duration LONGEST_LEASE = Duration.ofSeconds(4);
 
-    /** Gives programs a clock that differs from that of the machine by what a file says. */
+    /** libfaketime, which shifts a process's clock by the offset in a file. */
     private static final Optional<Path> LIBRARY = Stream.of("x86_64-linux-gnu", "aarch64-linux-gnu")
             .map(machine -> Path.of("/usr/lib", machine, "faketime/libfaketime.so.1"))
             .filter(Files::exists)
@@ -50,7 +50,7 @@ class RunningTimeTests extends ClosingTests {
 
     private final List<Redis> nodes = new ArrayList<>();
 
-    /** The embedded one: others may have an allocator that reads the clock before the library is ready. */
+    /** Uses the embedded Redis: other builds may have an allocator that reads the clock before libfaketime is ready. */
     private static RedisServerExtension withClock() {
         return RedisServerExtension.embedded()
                 .environment(LIBRARY.map(library -> Map.of(

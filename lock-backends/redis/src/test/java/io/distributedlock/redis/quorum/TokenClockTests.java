@@ -23,7 +23,7 @@ class TokenClockTests {
     }
 
     @Test
-    void aSmallerTokenOfAnotherLockSetsTheClockNotBack() {
+    void aSmallerTokenOfAnotherLockDoesNotSetTheClockBack() {
         learn("stale 1005000000", "stale 1005000000");
         learn("stale 1003000000", "stale 1003000000");
 

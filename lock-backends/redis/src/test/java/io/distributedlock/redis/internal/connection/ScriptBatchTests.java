@@ -138,7 +138,7 @@ class ScriptBatchTests extends AbstractRedisTests {
 
         send(batch);
 
-        // A release that passes the lock on, a claim that opens the queue, and one behind it.
+        // A release that hands the lock off, a claim that creates the queue, and a claim behind it.
         assertThat(redis.counts().since(before).nested()).isEqualTo(8 + 6 + 5);
     }
 
@@ -163,17 +163,17 @@ class ScriptBatchTests extends AbstractRedisTests {
     void aSingleCommandIsNotOvertaken() {
         CommandWriter writer = new CommandWriter(connection, new AtomicBoolean(true));
         RedisCommandCounts before = redis.counts();
-        List<CompletableFuture<Object>> answers =
+        List<CompletableFuture<Object>> outcomes =
                 List.of(new CompletableFuture<>(), new CompletableFuture<>(), new CompletableFuture<>());
 
         connection.setAutoFlushCommands(false); // nothing is encoded before the end
-        writer.send(request(claim("a", LONG, LONG), answers.get(0)));
-        writer.send(request(claim("b", LONG, LONG), answers.get(1)));
+        writer.send(request(claim("a", LONG, LONG), outcomes.get(0)));
+        writer.send(request(claim("b", LONG, LONG), outcomes.get(1)));
         writer.commands().ping();
-        writer.send(request(claim("c", LONG, LONG), answers.get(2)));
+        writer.send(request(claim("c", LONG, LONG), outcomes.get(2)));
         connection.flushCommands();
 
-        assertThat(answers).allSatisfy(answer -> assertThat(tokenOf(answer)).isPositive());
+        assertThat(outcomes).allSatisfy(outcome -> assertThat(tokenOf(outcome)).isPositive());
         assertThat(redis.counts().since(before).scripts()).isEqualTo(2);
     }
 
@@ -303,7 +303,7 @@ class ScriptBatchTests extends AbstractRedisTests {
         assertThat(redis.stored.isHeldBy(holder)).isTrue();
     }
 
-    /** Proxies and permissions rely on it. One that renames keys would not rename those that a script makes up. */
+    /** Proxies and ACLs rely on this: a proxy that renames keys would miss those that a script constructs. */
     @Test
     void onlyKeysThatTheRequestsNameAreUsed() {
         String prefix = redis.keys.lock("a");
@@ -341,7 +341,7 @@ class ScriptBatchTests extends AbstractRedisTests {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void aServerThatHasForgottenItsScriptsGetsThemAgain(int claims) {
+    void aServerThatHasLostItsScriptsGetsThemAgain(int claims) {
         List<CompletableFuture<Object>> grants = IntStream.range(0, claims)
                 .mapToObj(i -> claimed(batch, claim("lock-" + i, LONG, LONG)))
                 .toList();
@@ -363,7 +363,7 @@ class ScriptBatchTests extends AbstractRedisTests {
         CompletableFuture<Object> failure = claimed(failed, claim("a", LONG, LONG));
         connection.close();
         failed.sendOn(connection.async());
-        assertThat(failure).failsWithin(PATIENCE);
+        assertThat(failure).failsWithin(TIMEOUT);
 
         for (ScriptBatch batch : List.of(full, encoded, failed)) {
             assertThat(batch.add(request(claim("b", LONG, LONG), new CompletableFuture<>())))
@@ -384,16 +384,16 @@ class ScriptBatchTests extends AbstractRedisTests {
     }
 
     private CompletableFuture<Object> claimed(ScriptBatch by, LockClaim claim) {
-        CompletableFuture<Object> answer = new CompletableFuture<>();
-        assertThat(by.add(request(claim, answer))).isTrue();
-        return answer;
+        CompletableFuture<Object> outcome = new CompletableFuture<>();
+        assertThat(by.add(request(claim, outcome))).isTrue();
+        return outcome;
     }
 
     private CompletableFuture<Object> released(ScriptBatch by, LockClaim claim) {
-        CompletableFuture<Object> answer = new CompletableFuture<>();
+        CompletableFuture<Object> outcome = new CompletableFuture<>();
         String[] arguments = ReleaseArguments.plain(KEEP_TOKEN, claim.holder()).toArray();
-        assertThat(by.add(request(Script.RELEASE, claim, arguments, answer))).isTrue();
-        return answer;
+        assertThat(by.add(request(Script.RELEASE, claim, arguments, outcome))).isTrue();
+        return outcome;
     }
 
     private LockClaim granted(LockClaim claim) {
@@ -401,12 +401,12 @@ class ScriptBatchTests extends AbstractRedisTests {
         return claim;
     }
 
-    /** In a batch of its own. */
+    /** Sends the claim in a separate batch. */
     private Object sent(LockClaim claim) {
         ScriptBatch alone = new ScriptBatch(new AtomicBoolean(true));
-        CompletableFuture<Object> answer = claimed(alone, claim);
+        CompletableFuture<Object> outcome = claimed(alone, claim);
         send(alone);
-        return answer.join();
+        return outcome.join();
     }
 
     private void send(ScriptBatch whole) {
@@ -414,7 +414,7 @@ class ScriptBatchTests extends AbstractRedisTests {
         connection.sync().ping();
     }
 
-    private ScriptRequest<Object> request(LockClaim claim, CompletableFuture<Object> answer) {
+    private ScriptRequest<Object> request(LockClaim claim, CompletableFuture<Object> outcome) {
         String[] arguments = {
             KEEP_TOKEN,
             claim.holder(),
@@ -424,18 +424,18 @@ class ScriptBatchTests extends AbstractRedisTests {
             "shop host:1 main",
             inbox + " 30000 0 " + FieldCodec.millis(claim.waitTime())
         };
-        return request(Script.ACQUIRE, claim, arguments, answer);
+        return request(Script.ACQUIRE, claim, arguments, outcome);
     }
 
     private ScriptRequest<Object> request(
-            Script script, LockClaim claim, String[] arguments, CompletableFuture<Object> answer) {
+            Script script, LockClaim claim, String[] arguments, CompletableFuture<Object> outcome) {
         ScriptKeys lock = redis.keys.ofLock(claim.name());
         String[] keys = script == Script.ACQUIRE ? lock.withTombstone(claim.holder()) : lock.toArray();
         return new ScriptRequest<>(script, keys, arguments, (value, failure) -> {
             if (failure == null) {
-                answer.complete(value);
+                outcome.complete(value);
             } else {
-                answer.completeExceptionally(failure);
+                outcome.completeExceptionally(failure);
             }
         });
     }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Sentinels that say different things about the primary. */
+/** Sentinels that disagree about the primary. */
 @Tag("topologies")
 class SentinelWatchTests extends ClosingTests {
 
@@ -35,7 +35,7 @@ class SentinelWatchTests extends ClosingTests {
 
     private static final int SERVERS_OF_DATA = 3;
 
-    /** So long that a stall of the machine starts no failover: these tests start their own. */
+    /** Long enough that a stall of the machine triggers no failover: these tests trigger their own. */
     private static final String DOWN_AFTER_MILLIS = "60000";
 
     private int primary;
@@ -172,7 +172,7 @@ class SentinelWatchTests extends ClosingTests {
     }
 
     @Test
-    void whatTheClientHasFoundByItselfIsLeftWhenTheSentinelsReply() {
+    void aPrimaryThatTheClientDiscoveredIsLeftWhenTheSentinelsReply() {
         int other = (primary + 1) % SERVERS_OF_DATA;
         monitor(1, primary);
         monitor(2, primary);
@@ -194,7 +194,7 @@ class SentinelWatchTests extends ClosingTests {
         }
     }
 
-    /** Without permission to list primaries, only a search for one of them gets a reply. */
+    /** Without permission to list primaries, only the lookup of a single primary gets a reply. */
     private void changePermissions(String rule) {
         for (String sentinel : SERVERS.uris().subList(SERVERS_OF_DATA, 2 * SERVERS_OF_DATA)) {
             CommandArgs<String, String> user = new CommandArgs<>(StringCodec.UTF8)
@@ -211,7 +211,7 @@ class SentinelWatchTests extends ClosingTests {
         return closedAfterTheTest(ConnectionProvider.own(sentinels));
     }
 
-    /** Lets a Sentinel forget all that it knows, also the number of the last failover. */
+    /** Resets a Sentinel's state, including the epoch of the last failover. */
     private void monitor(int sentinel, int server) {
         RedisSentinelCommands<String, String> commands = sentinel(sentinel);
         if (!commands.masters().isEmpty()) {

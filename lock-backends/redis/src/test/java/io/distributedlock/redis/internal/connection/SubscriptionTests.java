@@ -88,7 +88,7 @@ class SubscriptionTests extends AbstractRedisTests {
                 .open(CHANNEL, messages::add, lost::add);
 
         redis.commands().publish(CHANNEL, "one");
-        assertThat(subscription.ping()).succeedsWithin(PATIENCE);
+        assertThat(subscription.ping()).succeedsWithin(TIMEOUT);
         redis.commands().publish(CHANNEL, "two");
 
         await().until(() -> messages.size() == 2);
@@ -96,7 +96,7 @@ class SubscriptionTests extends AbstractRedisTests {
     }
 
     @Test
-    void aClosedClientIsNotMadeAgain() {
+    void aClosedClientIsNotRecreated() {
         client.close();
 
         assertThatThrownBy(() -> open())

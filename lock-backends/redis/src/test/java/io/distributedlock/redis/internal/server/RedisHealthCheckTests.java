@@ -42,12 +42,12 @@ class RedisHealthCheckTests extends AbstractRedisTests {
         assertThat(status.findings()).isEmpty();
         assertThat(status.roundTrip()).isPositive();
         assertThat(status.clockDifference()).isNotNull();
-        assertThat(status.clockDifference().abs()).isLessThan(PATIENCE);
+        assertThat(status.clockDifference().abs()).isLessThan(TIMEOUT);
         assertThat(status.deadHolderForgottenAfter()).isNull();
     }
 
     @Test
-    void checksOfSeveralInstancesDoNotMeetAndLeaveNoLockBehind() {
+    void checksOfSeveralInstancesDoNotConflictAndLeaveNoLockBehind() {
         try (RedisLockBackend one =
                         RedisLockBackend.builder(redis.uri).namespace("locks").build();
                 RedisLockBackend two =
@@ -92,10 +92,10 @@ class RedisHealthCheckTests extends AbstractRedisTests {
                 .contains("noeviction");
     }
 
-    /** Snapshots are too seldom for locks: a crash between two of them frees all that were taken since. */
+    /** Snapshots are too infrequent for locks: a crash frees all locks that were acquired since the last one. */
     @ParameterizedTest
     @ValueSource(strings = {"", "900 1", "3600 1 300 100 60 10000"})
-    void persistenceThatForgetsLocksIsReported(String snapshots) {
+    void persistenceThatLosesLocksIsReported(String snapshots) {
         redis.commands().configSet("appendonly", "no");
         redis.commands().configSet("save", snapshots);
 
@@ -207,12 +207,12 @@ class RedisHealthCheckTests extends AbstractRedisTests {
             var waiting = two.acquire(waiter);
             awaitWaiters(one, 2);
 
-            assertThat(one.release(holder, Duration.ZERO)).succeedsWithin(PATIENCE);
+            assertThat(one.release(holder, Duration.ZERO)).succeedsWithin(TIMEOUT);
 
             assertThat(waiting)
-                    .succeedsWithin(PATIENCE)
+                    .succeedsWithin(TIMEOUT)
                     .satisfies(grant -> assertThat(grant).isPresent());
-            assertThat(two.release(waiter, Duration.ZERO)).succeedsWithin(PATIENCE);
+            assertThat(two.release(waiter, Duration.ZERO)).succeedsWithin(TIMEOUT);
         }
     }
 

@@ -7,7 +7,7 @@ import io.lettuce.core.cluster.models.partitions.Partitions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Replies to {@code CLUSTER NODES} as servers of a Cluster give them. */
+/** Parsing of replies to {@code CLUSTER NODES}. */
 class TopologyRefreshTests {
 
     private static final RedisURI ASKED = RedisURI.create("redis://user:secret@10.0.0.1:7000");
