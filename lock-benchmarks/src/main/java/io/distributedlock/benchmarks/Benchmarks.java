@@ -22,23 +22,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The command that measures: starts servers, runs scenarios, writes tables. */
+/** Entry point of the benchmarks: starts servers, runs scenarios and writes the report. */
 public final class Benchmarks {
 
     private Benchmarks() {}
 
     /**
-     * Ends with 1 when a lock was caught, or one of ours or a scenario failed, so that a build that runs this fails.
+     * Exits with status 1, which fails the build, after a safety violation or a failure of our locks or of a scenario.
      *
      * @param arguments none: see {@link Options}
-     * @throws Exception if something cannot be measured at all
+     * @throws Exception if the benchmarks cannot run
      */
     public static void main(String... arguments) throws Exception {
         Options options = Options.from(System.getProperties());
         List<Scenario> scenarios = chosen(options);
         if (options.isList()) {
-            all().forEach(each -> Console.say("%-16s %s".formatted(each.name(), each.description())));
-            Console.say("adapters: "
+            all().forEach(each -> Console.print("%-16s %s".formatted(each.name(), each.description())));
+            Console.print("adapters: "
                     + String.join(
                             ", ", Adapters.all().stream().map(Adapter::name).toList()));
             return;
@@ -48,30 +48,31 @@ public final class Benchmarks {
         long start = System.nanoTime();
         try (Servers servers = new Servers(options.network());
                 Contenders contenders = new Contenders()) {
-            Bench bench = new Bench(options, servers, contenders, Console::say);
+            Bench bench = new Bench(options, servers, contenders, Console::print);
             for (Scenario scenario : scenarios) {
-                Console.say("== " + scenario.name() + ": " + scenario.description());
+                Console.print("== " + scenario.name() + ": " + scenario.description());
                 long begin = System.nanoTime();
                 Section section = new Section(scenario.name(), scenario.description(), rows(scenario, bench));
                 report.add(section);
-                Console.say(Report.text(section));
-                Console.say("  took " + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begin) + " s");
+                Console.print(Report.text(section));
+                Console.print("  took " + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begin) + " s");
             }
             Duration took = Duration.ofNanos(System.nanoTime() - start);
-            report.write(options.output(), head(options, servers.versions(), took));
-            Console.say("Measured in %s, written to %s".formatted(inWords(took), options.output()));
+            report.write(options.output(), header(options, servers.versions(), took));
+            Console.print("Measured in %s, written to %s".formatted(formatDuration(took), options.output()));
         }
         boolean failed = report.violations() > 0 || report.hasFailed();
         if (failed) {
-            Console.say(
-                    "FAILED: a lock was held twice, a token did not grow, one of our locks failed, or a scenario could"
-                            + " not be run to its end; see the columns 'violations' and 'remark'");
+            Console.print(
+                    "FAILED: mutual exclusion was violated, a token did not increase, one of our"
+                    + " locks failed, or a scenario was aborted; see the columns 'violations' and"
+                    + " 'remark'");
         }
-        // Clients of others leave threads behind that would keep this JVM alive.
+        // Other libraries' clients leave threads running that would keep this JVM alive.
         System.exit(failed ? 1 : 0);
     }
 
-    /** What is not there is said in the table, never left out. */
+    /** Runs a scenario. An unavailable store or a failure is reported in the rows, never omitted. */
     private static List<Row> rows(Scenario scenario, Bench bench) {
         try {
             for (Store store : scenario.stores()) {
@@ -88,7 +89,7 @@ public final class Benchmarks {
             }
             return scenario.run(bench);
         } catch (Exception e) {
-            Console.say("  failed: " + e);
+            Console.print("  failed: " + e);
             e.printStackTrace();
             return List.of(Row.failed(e));
         }
@@ -103,42 +104,42 @@ public final class Benchmarks {
 
     static List<Scenario> chosen(Options options) {
         List<String> unknown = options.scenarios().stream()
-                .filter(pattern -> !options.isList() && all().stream().noneMatch(each -> fits(each, pattern)))
+                .filter(pattern -> !options.isList() && all().stream().noneMatch(each -> matches(each, pattern)))
                 .toList();
         if (!unknown.isEmpty()) {
-            throw new IllegalArgumentException("There is no scenario " + unknown + ", only "
+            throw new IllegalArgumentException("Unknown scenario " + unknown + "; choose from "
                     + all().stream().map(Scenario::name).toList());
         }
         return all().stream()
                 .filter(scenario -> options.scenarios().isEmpty()
-                        || options.scenarios().stream().anyMatch(pattern -> fits(scenario, pattern)))
+                        || options.scenarios().stream().anyMatch(pattern -> matches(scenario, pattern)))
                 .toList();
     }
 
-    /** {@code trial-*} are all whose names begin so. */
-    private static boolean fits(Scenario scenario, String pattern) {
+    /** A pattern that ends in {@code *}, such as {@code trial-*}, matches by prefix. */
+    private static boolean matches(Scenario scenario, String pattern) {
         return pattern.endsWith("*")
                 ? scenario.name().startsWith(pattern.substring(0, pattern.length() - 1))
                 : scenario.name().equals(pattern);
     }
 
-    /** Where, when and how long was measured. */
-    static List<String> head(Options options, List<String> servers, Duration took) {
-        List<String> head = new ArrayList<>();
-        head.add("Date: " + LocalDate.now(ZoneId.of("UTC")));
-        head.add("Processors: " + Runtime.getRuntime().availableProcessors() + ", " + System.getProperty("os.name")
+    /** The report's header: date, environment, settings and duration of the run. */
+    static List<String> header(Options options, List<String> servers, Duration took) {
+        List<String> header = new ArrayList<>();
+        header.add("Date: " + LocalDate.now(ZoneId.of("UTC")));
+        header.add("Cores: " + Runtime.getRuntime().availableProcessors() + ", " + System.getProperty("os.name")
                 + " " + System.getProperty("os.arch"));
-        head.add("JDK: " + Runtime.version());
-        head.add("Servers: " + String.join(", ", servers));
+        header.add("JDK: " + Runtime.version());
+        header.add("Servers: " + String.join(", ", servers));
         if (!options.network().isZero()) {
-            head.add("Network: " + options.network().toNanos() / 1_000 + " µs in each direction");
+            header.add("Network: " + options.network().toNanos() / 1_000 + " µs in each direction");
         }
-        head.add("Rounds: " + options.rounds() + " and a warm-up, of " + options.seconds() + " s for each adapter");
-        head.add("Took: " + inWords(took) + " from the first scenario to the last");
-        return head;
+        header.add("Rounds: " + options.rounds() + " after a warm-up, " + options.seconds() + " s per adapter");
+        header.add("Took: " + formatDuration(took) + " from the first scenario to the last");
+        return header;
     }
 
-    private static String inWords(Duration took) {
+    private static String formatDuration(Duration took) {
         return "%d min %d s".formatted(took.toMinutes(), took.toSecondsPart());
     }
 }

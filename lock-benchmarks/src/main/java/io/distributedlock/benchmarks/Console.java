@@ -2,15 +2,15 @@ package io.distributedlock.benchmarks;
 
 import java.io.PrintStream;
 
-/** What a run says while it runs. */
+/** Prints the progress of a run. */
 final class Console {
 
-    @SuppressWarnings("SystemOut") // a command says what it does
+    @SuppressWarnings("SystemOut") // command-line output
     private static final PrintStream OUT = System.out;
 
     private Console() {}
 
-    static void say(String line) {
+    static void print(String line) {
         OUT.println(line);
         OUT.flush();
     }

@@ -1,4 +1,4 @@
-/** Measures locks side by side: ours, others' and a baseline under all of them. */
+/** Benchmarks that compare this library with other lock libraries and with a baseline. */
 @NullMarked
 package io.distributedlock.benchmarks;
 

@@ -13,12 +13,12 @@ import org.junit.jupiter.api.Test;
 class BenchmarksTests {
 
     @Test
-    void scenariosAreChosenByNameOrByItsBeginning() {
+    void scenariosAreChosenByNameOrPrefix() {
         assertThat(chosen("S3, trial-p*")).containsExactly("S3", "trial-paused-holder");
         assertThat(chosen("")).contains("S1", "trial-failover");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> chosen("S3,trail-*"))
-                .withMessageStartingWith("There is no scenario [trail-*], only [S1, ");
+                .withMessageStartingWith("Unknown scenario [trail-*]; choose from [S1, ");
     }
 
     private static List<String> chosen(String names) {
@@ -30,14 +30,14 @@ class BenchmarksTests {
     }
 
     @Test
-    void theHeadSaysHowLongTheRunTook() {
-        List<String> head = Benchmarks.head(
+    void theHeaderReportsTheDurationOfTheRun() {
+        List<String> header = Benchmarks.header(
                 Options.from(new Properties()), List.of("Redis 7", "etcd 3"), Duration.ofSeconds(3_725));
 
-        assertThat(head)
+        assertThat(header)
                 .contains(
                         "Servers: Redis 7, etcd 3",
-                        "Rounds: 5 and a warm-up, of 0.8 s for each adapter",
+                        "Rounds: 5 after a warm-up, 0.8 s per adapter",
                         "Took: 62 min 5 s from the first scenario to the last");
     }
 }

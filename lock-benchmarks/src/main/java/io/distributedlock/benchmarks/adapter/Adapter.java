@@ -4,43 +4,33 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * One way to lock.
+ * A lock implementation to measure.
  *
- * @param name what it is called in options and tables
- * @param store where its locks live
- * @param traits what can be expected of it
- * @param opener makes a client for the address of the store, {@code host:port}
+ * @param name the name in options and tables
+ * @param store the store that holds its locks
+ * @param traits its capabilities
+ * @param opener creates a client for a store address, {@code host:port}
  */
 public record Adapter(String name, Store store, Set<Trait> traits, Function<String, LockClient> opener) {
 
-    /** What can be expected of an adapter. */
+    /** A capability or role of an adapter. */
     public enum Trait {
-        /** Not a lock to use: the least that any lock on this store has to do. */
+        /** The minimum work that any lock on this store has to do; not a usable lock. */
         BASELINE,
-        /** Ours. */
+        /** Implemented by this library. */
         OURS,
-        /** Each grant comes with a greater token than the one before. */
+        /** Each grant has a greater fencing token than the previous one. */
         TOKENS,
-        /** A caller waits for its turn; without it, a lock that is taken is an error. */
+        /** Callers wait for a held lock. Without this trait, acquiring a held lock is an error. */
         WAITS
     }
 
-    /**
-     * Whether it has a trait.
-     *
-     * @param trait the trait
-     * @return {@code true} if so
-     */
+    /** Returns whether the adapter has the trait. */
     public boolean has(Trait trait) {
         return traits.contains(trait);
     }
 
-    /**
-     * Connects.
-     *
-     * @param address where the store is, {@code host:port}
-     * @return close it
-     */
+    /** Connects to the store at {@code host:port}. The caller closes the client. */
     public LockClient open(String address) {
         return opener.apply(address);
     }

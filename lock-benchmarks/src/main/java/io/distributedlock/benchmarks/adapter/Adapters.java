@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.springframework.integration.redis.util.RedisLockRegistry.RedisLockType;
 
-/** All that can be measured. */
+/** The registry of all adapters. */
 public final class Adapters {
 
     private static final List<Adapter> ALL = List.of(
@@ -72,21 +72,12 @@ public final class Adapters {
 
     private Adapters() {}
 
-    /**
-     * All locks, baselines first on each store.
-     *
-     * @return in the order of tables
-     */
+    /** Returns all adapters in report order, with each store's baseline first. */
     public static List<Adapter> all() {
         return ALL;
     }
 
-    /**
-     * The baseline of a store.
-     *
-     * @param store the store
-     * @return what its locks are compared with
-     */
+    /** Returns the baseline that the locks on a store are compared with. */
     public static Adapter baseline(Store store) {
         return ALL.stream()
                 .filter(adapter -> adapter.store() == store && adapter.has(BASELINE))
@@ -94,17 +85,12 @@ public final class Adapters {
                 .orElseThrow();
     }
 
-    /**
-     * Finds one by name.
-     *
-     * @param name as in a table
-     * @return the adapter
-     */
+    /** Returns the adapter with the given name. */
     public static Adapter named(String name) {
         return ALL.stream()
                 .filter(adapter -> adapter.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("There is no adapter '" + name + "', only "
+                .orElseThrow(() -> new IllegalArgumentException("Unknown adapter '" + name + "'; choose from "
                         + ALL.stream().map(Adapter::name).toList()));
     }
 }

@@ -9,7 +9,7 @@ import io.etcd.jetcd.op.Op;
 import io.etcd.jetcd.options.PutOption;
 import java.util.concurrent.TimeUnit;
 
-/** The least that a lock in etcd can do: put what is not there yet, and delete it. */
+/** The baseline for etcd: puts a key if it is absent, then deletes it. */
 final class EtcdBaseline implements LockClient {
 
     private final Client client;

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** The lock service of etcd. Each thread has a separate lease: two claims of one lease are one claim there. */
+/** etcd's lock service. Each thread has a separate lease, because etcd treats claims with the same lease as one. */
 final class JetcdLocks implements LockClient {
 
     private static final long LEASE_SECONDS = 15;
@@ -45,7 +45,7 @@ final class JetcdLocks implements LockClient {
                     .get(10, TimeUnit.SECONDS)
                     .getID();
         } catch (InterruptedException | ExecutionException | TimeoutException e) {
-            throw new IllegalStateException("etcd grants no lease", e);
+            throw new IllegalStateException("Could not get a lease from etcd", e);
         }
         Renewals renewals = new Renewals();
         client.getLeaseClient().keepAlive(lease, renewals);

@@ -3,7 +3,7 @@ package io.distributedlock.benchmarks.adapter;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
-/** Spring Data's connections, as an application has them. */
+/** Creates Spring Data Redis connection factories like those of a typical application. */
 final class LettuceConnections {
 
     private LettuceConnections() {}

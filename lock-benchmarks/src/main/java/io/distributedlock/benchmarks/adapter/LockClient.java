@@ -1,14 +1,9 @@
 package io.distributedlock.benchmarks.adapter;
 
-/** A library with its connections to a store: what one instance of an application has. */
+/** A lock library with its connections to a store. Represents one application instance. */
 public interface LockClient extends AutoCloseable {
 
-    /**
-     * A lock for one thread; another thread asks for its own.
-     *
-     * @param name the lock
-     * @return not taken yet
-     */
+    /** Returns an unacquired mutex for the named lock. Each thread needs a separate mutex. */
     Mutex mutex(String name);
 
     @Override

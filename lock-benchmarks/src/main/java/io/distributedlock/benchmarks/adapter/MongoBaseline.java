@@ -5,7 +5,7 @@ import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
 import org.bson.Document;
 
-/** The least that a lock in MongoDB can do: insert a document and delete it, each confirmed by most members. */
+/** The baseline for MongoDB: inserts a document and deletes it, both with majority write concern. */
 public final class MongoBaseline implements LockClient {
 
     private final MongoClient client;

@@ -2,48 +2,48 @@ package io.distributedlock.benchmarks.adapter;
 
 import java.util.concurrent.locks.Lock;
 
-/** One lock as one thread uses it: takes it, then gives it back. */
+/** A single thread's handle for acquiring and releasing a lock. */
 public interface Mutex {
 
-    /** What locks without tokens answer. */
+    /** Returned by locks that have no fencing tokens. */
     long NO_TOKEN = 0;
 
     /**
-     * Takes the lock, however long that lasts.
+     * Acquires the lock, waiting as long as necessary.
      *
      * @return the fencing token, or {@link #NO_TOKEN}
-     * @throws Exception if it was not taken
+     * @throws Exception if the lock was not acquired
      */
     long acquire() throws Exception;
 
     /**
-     * Takes the lock if that is possible at once.
+     * Acquires the lock without waiting.
      *
-     * @return {@code false} if another caller has it
-     * @throws Exception if that cannot be said
-     * @throws UnsupportedOperationException unless this adapter takes part where it is needed
+     * @return {@code false} if another caller holds the lock
+     * @throws Exception if the outcome is unknown
+     * @throws UnsupportedOperationException if no scenario needs this method of the adapter
      */
     default boolean tryAcquire() throws Exception {
         throw new UnsupportedOperationException("This adapter always waits");
     }
 
     /**
-     * Asks the library whether the lock that was taken is lost.
+     * Returns whether the library reports the acquired lock as lost.
      *
-     * @return {@code false} if it is held, and if the library cannot say that
+     * @return {@code false} if the lock is held, or if the library cannot detect a loss
      */
     default boolean isLost() {
         return false;
     }
 
     /**
-     * Gives it back.
+     * Releases the lock.
      *
-     * @throws Exception if it was not held
+     * @throws Exception if the lock was not held
      */
     void release() throws Exception;
 
-    /** A lock of the JDK, which has no token. */
+    /** Adapts a JDK {@link Lock}, which has no fencing token. */
     static Mutex of(Lock lock) {
         return new Mutex() {
             @Override

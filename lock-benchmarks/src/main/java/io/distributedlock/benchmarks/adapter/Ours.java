@@ -23,7 +23,7 @@ import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** An engine of ours over one of its backends. */
+/** This library's engine on one of its backends. */
 final class Ours implements LockKinds {
 
     private static final String NAMESPACE = "bench";
@@ -44,7 +44,7 @@ final class Ours implements LockKinds {
         connect();
     }
 
-    /** Others connect when they are made, ours when they are first used. */
+    /** Connects eagerly, like the other libraries; our backends connect on first use. */
     private void connect() {
         engine.acquire(LockRequest.of("first:" + UUID.randomUUID())).release();
     }
@@ -165,7 +165,7 @@ final class Ours implements LockKinds {
             lease = null;
             ReleaseOutcome outcome = taken.release();
             if (outcome != ReleaseOutcome.RELEASED && outcome != ReleaseOutcome.DEFERRED) {
-                throw new IllegalStateException("Release of %s ended as %s, lost by %s"
+                throw new IllegalStateException("Release of %s returned %s; loss: %s"
                         .formatted(
                                 taken.name(),
                                 outcome,

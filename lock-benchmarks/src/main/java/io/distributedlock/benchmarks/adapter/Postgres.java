@@ -11,21 +11,12 @@ public final class Postgres {
 
     private Postgres() {}
 
-    /**
-     * A new connection each time.
-     *
-     * @param address {@code host:port}
-     * @return the database
-     */
+    /** Returns a data source that opens a new connection to {@code host:port} for each request. */
     public static DataSource unpooled(String address) {
         return new DriverManagerDataSource(url(address));
     }
 
-    /**
-     * Creates the tables of all locks.
-     *
-     * @param address {@code host:port}
-     */
+    /** Creates the tables of all adapters in the database at {@code host:port}. */
     public static void createTables(String address) {
         new ResourceDatabasePopulator(
                         new ClassPathResource("io/distributedlock/jdbc/schema-postgresql.sql"),
@@ -34,7 +25,7 @@ public final class Postgres {
                 .execute(unpooled(address));
     }
 
-    /** What an application has: a pool with its defaults. */
+    /** Returns a pool with default settings, as in a typical application. */
     static HikariDataSource pool(String address) {
         HikariDataSource pool = new HikariDataSource();
         pool.setJdbcUrl(url(address));

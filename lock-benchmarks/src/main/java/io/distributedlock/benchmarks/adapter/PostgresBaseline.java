@@ -4,7 +4,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 
-/** The least that a lock in a row can do: an update by key that takes it, and another one that gives it back. */
+/** The baseline for PostgreSQL: one update by primary key to acquire, and one to release. */
 final class PostgresBaseline implements LockClient {
 
     private final Connection connection;
@@ -51,7 +51,7 @@ final class PostgresBaseline implements LockClient {
             update.setString(2, name);
             update.setBoolean(3, !taken);
             if (update.executeUpdate() != 1) {
-                throw new IllegalStateException("The baseline does not wait, but " + name + " was changed by another");
+                throw new IllegalStateException("The baseline does not wait, but " + name + " was changed concurrently");
             }
         }
     }

@@ -9,7 +9,7 @@ import io.lettuce.core.api.sync.RedisCommands;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The least that a lock in Redis can do: {@code SET NX PX}, and a script that deletes what is one's own. */
+/** The baseline for Redis: {@code SET NX PX} to acquire, and a compare-and-delete script to release. */
 final class RedisBaseline implements LockClient {
 
     static final SetArgs IF_ABSENT = SetArgs.Builder.nx().px(15_000);

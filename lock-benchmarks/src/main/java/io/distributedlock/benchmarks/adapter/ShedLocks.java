@@ -14,7 +14,7 @@ import net.javacrumbs.shedlock.provider.redis.spring.RedisLockProvider;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
-/** ShedLock over Spring Data, Spring JDBC or MongoDB's driver. It does not wait: a lock that is taken is skipped. */
+/** ShedLock on Spring Data Redis, Spring JDBC or the MongoDB driver. ShedLock does not wait for a held lock. */
 final class ShedLocks implements LockClient {
 
     private final LockProvider provider;

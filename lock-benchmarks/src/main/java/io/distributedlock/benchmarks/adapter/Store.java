@@ -1,6 +1,6 @@
 package io.distributedlock.benchmarks.adapter;
 
-/** Where locks live. */
+/** The stores that locks are measured on. */
 public enum Store {
     REDIS,
     ZOOKEEPER,

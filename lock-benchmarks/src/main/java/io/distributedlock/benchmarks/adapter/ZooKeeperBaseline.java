@@ -6,7 +6,7 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 
-/** The least that a lock in ZooKeeper can do: create an ephemeral node, and delete it. */
+/** The baseline for ZooKeeper: creates an ephemeral node, then deletes it. */
 final class ZooKeeperBaseline implements LockClient {
 
     private static final String ROOT = "/baseline";

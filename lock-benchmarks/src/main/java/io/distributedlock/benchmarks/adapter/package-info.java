@@ -1,4 +1,4 @@
-/** Locks to measure, each behind the same two calls. */
+/** Adapters that put each measured lock behind the same acquire and release interface. */
 @NullMarked
 package io.distributedlock.benchmarks.adapter;
 

@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A JVM that runs {@link ChildMain}, as its parent sees it. */
+/** The parent's handle to a JVM that runs {@link ChildMain}. */
 public final class Child implements AutoCloseable {
 
-    /** Netty loads its transport; later JDKs warn of that. */
+    /** Netty loads a native transport; newer JDKs warn about that unless native access is enabled. */
     private static final List<String> OPTIONS = List.of("--enable-native-access=ALL-UNNAMED", "-Xmx1g");
 
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
@@ -19,10 +19,10 @@ public final class Child implements AutoCloseable {
     private final ChildJvm jvm;
 
     /**
-     * Starts it. Its first {@link #answer()} comes when its clients are open.
+     * Starts the JVM, which sends its first reply once its clients are open.
      *
-     * @param addresses of stores, by the names of the adapters that use them
-     * @throws IOException if it does not start
+     * @param addresses store addresses by adapter name
+     * @throws IOException if the JVM does not start
      */
     public Child(Map<String, String> addresses) throws IOException {
         List<String> arguments = new ArrayList<>();
@@ -30,51 +30,40 @@ public final class Child implements AutoCloseable {
         jvm = ChildJvm.start(OPTIONS, ChildMain.class, arguments.toArray(String[]::new));
     }
 
-    /**
-     * Asks, without waiting for the answer.
-     *
-     * @param words without line breaks
-     */
-    public void say(String words) {
-        jvm.say(words);
+    /** Sends a one-line command without waiting for the reply. */
+    public void submit(String command) {
+        jvm.say(command);
     }
 
     /**
-     * Waits for the next answer.
+     * Waits for the next reply.
      *
-     * @return the answer
-     * @throws IOException if it has ended, or could not do what it was asked for
+     * @throws IOException if the JVM has exited or the command failed
      */
-    public String answer() throws IOException {
+    public String awaitReply() throws IOException {
         String line;
         try {
-            line = jvm.awaitLine(said -> said.startsWith("=") || said.startsWith("!"), TIMEOUT);
+            line = jvm.awaitLine(output -> output.startsWith("=") || output.startsWith("!"), TIMEOUT);
         } catch (AssertionError e) {
             throw new IOException(e);
         }
         if (line.startsWith("!")) {
-            throw new IOException("A child JVM said: " + line.substring(1));
+            throw new IOException("A child JVM reported an error: " + line.substring(1));
         }
         return line.substring(1);
     }
 
     /**
-     * Asks and waits for the answer.
+     * Sends a one-line command and returns the reply.
      *
-     * @param words without line breaks
-     * @return the answer
-     * @throws IOException as {@link #answer()}
+     * @throws IOException if the JVM has exited or the command failed
      */
-    public String ask(String words) throws IOException {
-        say(words);
-        return answer();
+    public String request(String command) throws IOException {
+        submit(command);
+        return awaitReply();
     }
 
-    /**
-     * Pauses, resumes or kills it.
-     *
-     * @param signal which
-     */
+    /** Pauses, resumes or kills the JVM. */
     public void send(Signal signal) {
         jvm.send(signal);
     }

@@ -2,15 +2,15 @@ package io.distributedlock.benchmarks.child;
 
 import java.util.List;
 
-/** What a child JVM can be asked to do. */
+/** A command that a child JVM executes for its parent. */
 interface Command {
 
     /**
-     * Does it.
+     * Executes the command.
      *
-     * @param arguments as they were sent
-     * @return the answer, without line breaks
-     * @throws Exception if it cannot be done
+     * @param arguments the words after the command name
+     * @return the reply, without line breaks
+     * @throws Exception if the command fails
      */
     String run(List<String> arguments) throws Exception;
 }

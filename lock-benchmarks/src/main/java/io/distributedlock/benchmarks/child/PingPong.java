@@ -9,17 +9,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Two JVMs that pass a lock to and fro, each giving it back only while the other waits for it. Arguments: adapter, lock,
- * seconds, file, file of the guard, and 0 or 1 for which of the two this is. Answers the number of violations and the times from the call of
- * release in one to the grant in the other, in nanoseconds.
+ * One of two JVMs that pass a lock back and forth, each releasing only while the other waits. Arguments: adapter, lock,
+ * seconds, state file, guard file, and this JVM's index (0 or 1). Replies with the number of violations and the
+ * latencies from the release call in one JVM to the grant in the other, in nanoseconds.
  */
 final class PingPong implements Command {
 
-    /** By then the other's request is in the store, or in its loop. */
+    /** Time for the other JVM's request to reach the store or enter its retry loop. */
     private static final long SETTLE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /** Rarely enough to leave the processor to those who are measured. */
-    private static final long LOOK_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
+    /** Long enough that polling takes little CPU time from the measured code. */
+    private static final long POLL_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
 
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
@@ -36,7 +36,7 @@ final class PingPong implements Command {
         MappedGuard guard = new MappedGuard(Path.of(arguments.get(4)));
         PingPongState state = new PingPongState(file, Integer.parseInt(arguments.get(5)));
         long end = System.nanoTime() + (long) (Double.parseDouble(arguments.get(2)) * 1e9);
-        List<String> answer = new ArrayList<>();
+        List<String> latencies = new ArrayList<>();
         while (System.nanoTime() - end < 0) {
             state.startWaiting();
             long token = mutex.acquire();
@@ -44,19 +44,19 @@ final class PingPong implements Command {
             guard.entered(state.worker(), token);
             state.stopWaiting();
             if (state.releasedByOther()) {
-                answer.add(Long.toString(granted - state.releasedAt()));
+                latencies.add(Long.toString(granted - state.releasedAt()));
             }
             while (!state.otherWaits() && System.nanoTime() - end < 0) {
-                LockSupport.parkNanos(LOOK_NANOS);
+                LockSupport.parkNanos(POLL_NANOS);
             }
             LockSupport.parkNanos(SETTLE_NANOS);
             guard.left(state.worker());
             state.release(System.nanoTime());
             mutex.release();
             while (state.otherWaits() && System.nanoTime() - end < GRACE_NANOS) {
-                LockSupport.parkNanos(LOOK_NANOS);
+                LockSupport.parkNanos(POLL_NANOS);
             }
         }
-        return guard.violations().count() + " " + String.join(",", answer);
+        return guard.violations().count() + " " + String.join(",", latencies);
     }
 }

@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * What two JVMs know of each other, in a file that both map. Readings of {@link System#nanoTime()} are compared between
- * them: on Linux it is the same clock in all processes.
+ * State that two JVMs share through a memory-mapped file. They compare {@link System#nanoTime()} values, which on Linux
+ * come from the same clock in all processes.
  */
 final class PingPongState {
 
@@ -24,7 +24,7 @@ final class PingPongState {
     private final ByteBuffer shared;
     private final int self;
 
-    /** For one of the two, 0 or 1. */
+    /** Maps the file for the JVM with index {@code self}, 0 or 1. */
     PingPongState(Path file, int self) throws IOException {
         this.self = self;
         try (FileChannel channel =

@@ -4,7 +4,7 @@ import io.distributedlock.benchmarks.measure.LockLoad;
 import io.distributedlock.benchmarks.measure.Threads;
 import java.util.List;
 
-/** Threads of this JVM alone that want one lock. Arguments: adapter, lock, threads, seconds. */
+/** Runs threads that contend for one lock within this JVM. Arguments: adapter, lock, threads, seconds. */
 final class SliceAlone implements Command {
 
     private final Clients clients;

@@ -1,12 +1,12 @@
 package io.distributedlock.benchmarks.child;
 
 /**
- * What happened to one caller of a lock.
+ * The outcome for one caller of a lock in a fault trial.
  *
- * @param granted when it got the lock, by {@link System#nanoTime()}, which is the same clock in all processes; 0 = never
- * @param written when it wrote; 0 = never
- * @param noticedLoss whether its lock said that it was lost, when asked right before the caller wrote
- * @param passedFence whether the fence let its second write in
+ * @param granted the {@link System#nanoTime()} of the grant, comparable across processes; 0 if never granted
+ * @param written the time of the write; 0 if the caller never wrote
+ * @param noticedLoss whether the lock was reported as lost just before the write
+ * @param passedFence whether the fence accepted the fenced write
  */
 public record Visit(long granted, long written, boolean noticedLoss, boolean passedFence) {
 
@@ -14,12 +14,7 @@ public record Visit(long granted, long written, boolean noticedLoss, boolean pas
         return granted + ":" + written + ":" + noticedLoss + ":" + passedFence;
     }
 
-    /**
-     * Reads it.
-     *
-     * @param line as it was written
-     * @return the visit
-     */
+    /** Parses a line that a child JVM sent. */
     public static Visit fromLine(String line) {
         String[] parts = line.split(":", -1);
         return new Visit(

@@ -14,20 +14,20 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Callers that add 1 under a lock while something fails, each under a separate lock. */
+/** The callers in a fault trial. Each increments a counter under a separate lock. */
 final class Visitors {
 
     private static final long RETRY_MILLIS = 100;
 
     private final Clients clients;
     private final Map<String, List<Visitor>> all = new HashMap<>();
-    private final CountDownLatch farewell = new CountDownLatch(1);
+    private final CountDownLatch leaveSignal = new CountDownLatch(1);
 
     Visitors(Clients clients) {
         this.clients = clients;
     }
 
-    /** Makes callers, and connects their client. Arguments: adapter, how many, directory of their ledgers. */
+    /** Creates callers and connects their client. Arguments: adapter, count, ledger directory. */
     String prepare(List<String> arguments) throws Exception {
         String adapter = arguments.get(0);
         LockClient client = clients.of(adapter);
@@ -43,13 +43,13 @@ final class Visitors {
         return "";
     }
 
-    /** All ask once for their locks, and keep them until they are told to leave. */
+    /** Each caller makes one attempt to acquire its lock, and holds it until {@link #leave}. */
     String stay(List<String> arguments) {
         start(Visitor::stay);
         return "";
     }
 
-    /** All ask until they get their locks, and do not keep them. */
+    /** Each caller retries until it acquires its lock, then writes and releases immediately. */
     String pass(List<String> arguments) {
         start(Visitor::pass);
         return "";
@@ -61,7 +61,7 @@ final class Visitors {
                         Threads.platform().newThread(() -> visitor.run(step)).start()));
     }
 
-    /** Answers how many of those who stay have neither got their locks nor given up. */
+    /** Replies with the number of callers that have neither acquired their lock nor failed. */
     String undecided(List<String> arguments) {
         return Long.toString(all.values().stream()
                 .flatMap(List::stream)
@@ -69,9 +69,9 @@ final class Visitors {
                 .count());
     }
 
-    /** Tells all to leave, and waits for them. Argument: for how many seconds at most. */
+    /** Tells all callers to finish, and waits for them. Argument: timeout in seconds. */
     String leave(List<String> arguments) throws InterruptedException {
-        farewell.countDown();
+        leaveSignal.countDown();
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(Long.parseLong(arguments.get(0)));
         for (List<Visitor> visitors : all.values()) {
             for (Visitor visitor : visitors) {
@@ -81,7 +81,7 @@ final class Visitors {
         return "";
     }
 
-    /** Answers what happened to the callers of an adapter, and the first of their failures. Argument: adapter. */
+    /** Replies with the outcomes of an adapter's callers and their first failure. Argument: adapter. */
     String report(List<String> arguments) {
         List<Visitor> visitors = all.getOrDefault(arguments.get(0), List.of());
         String failure = visitors.stream()
@@ -123,7 +123,7 @@ final class Visitors {
         }
 
         void stay() throws Exception {
-            add(mutex.acquire(), farewell);
+            add(mutex.acquire(), leaveSignal);
         }
 
         void pass() throws Exception {
@@ -132,7 +132,7 @@ final class Visitors {
                 try {
                     token = mutex.acquire();
                 } catch (Exception e) {
-                    // Taken, or the store does not reply.
+                    // The lock is held, or the store is unreachable.
                     Thread.sleep(RETRY_MILLIS);
                     continue;
                 }

@@ -1,4 +1,4 @@
-/** JVMs that lock at the same time as the first. */
+/** Child JVMs that take locks on command from the benchmark JVM. */
 @NullMarked
 package io.distributedlock.benchmarks.child;
 

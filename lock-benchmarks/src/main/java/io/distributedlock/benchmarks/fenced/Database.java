@@ -4,7 +4,7 @@ import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.util.Locale;
 
-/** Databases that are brought along. */
+/** The embedded databases of the fencing scenarios. */
 public enum Database {
 
     /** In the memory of this JVM. */
@@ -15,7 +15,7 @@ public enum Database {
         }
     },
 
-    /** In a separate process. It does not wait for the disk: that would be most of the time, and the same for all. */
+    /** In a separate process, without fsync: disk writes would dominate and cost the same in all variants. */
     POSTGRESQL {
         @Override
         Running start() throws IOException {
@@ -27,12 +27,12 @@ public enum Database {
         }
     };
 
-    /** Where it is, and what ends it. */
+    /** A started database: its JDBC URL, and the server to close. */
     record Running(String url, AutoCloseable server) {}
 
     abstract Running start() throws IOException;
 
-    /** The script that makes the table of the marks, on the class path. */
+    /** The classpath location of the script that creates the fence table. */
     String schema() {
         return "io/distributedlock/fencing/jdbc/schema-%s.sql".formatted(name().toLowerCase(Locale.ROOT));
     }

@@ -19,10 +19,10 @@ import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 
-/** Locks in memory, and a database with rows 1 to {@value #ROWS} to write. */
+/** An application with in-memory locks and a database table with rows 1 to {@value #ROWS}. */
 public final class FencedApplication implements AutoCloseable {
 
-    /** As many names are locked in turn. */
+    /** The number of rows, and of lock names, that are used in rotation. */
     public static final int ROWS = 8;
 
     private final Database.Running database;
@@ -31,8 +31,8 @@ public final class FencedApplication implements AutoCloseable {
     /**
      * Starts the database and the application.
      *
-     * @param kind of database
-     * @throws Exception if one of them does not start
+     * @param kind the database to start
+     * @throws Exception if the database or the application does not start
      */
     public FencedApplication(Database kind) throws Exception {
         database = kind.start();
@@ -51,11 +51,7 @@ public final class FencedApplication implements AutoCloseable {
         }
     }
 
-    /**
-     * The bean that does the work.
-     *
-     * @return its proxy
-     */
+    /** Returns the proxy of the bean under test. */
     public Stock stock() {
         return context.getBean(Stock.class);
     }
@@ -66,7 +62,7 @@ public final class FencedApplication implements AutoCloseable {
                 context) {}
     }
 
-    /** What applications would have from Boot: its JDBC part would give every application here a database. */
+    /** Replaces Boot's JDBC auto-configuration, which would give every application in this module a database. */
     @Configuration(proxyBeanMethods = false)
     @EnableTransactionManagement
     @ImportAutoConfiguration({InMemoryLockAutoConfiguration.class, LockAutoConfiguration.class})

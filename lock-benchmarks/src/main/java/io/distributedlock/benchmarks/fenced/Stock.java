@@ -6,7 +6,7 @@ import java.util.Objects;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Reads a row, computes, writes it: the same under each kind of protection. */
+/** The same read-modify-write of a row, under each kind of protection. */
 public class Stock {
 
     private final JdbcTemplate jdbc;
@@ -35,12 +35,12 @@ public class Stock {
         sell(id);
     }
 
-    /** How many were sold so far. */
+    /** Returns the total number of items sold. */
     public long sold() {
         return count("select coalesce(sum(sold), 0) from stock");
     }
 
-    /** How many resources have a mark. */
+    /** Returns the number of resources that have a high-water mark in the fence table. */
     public long marks() {
         return count("select count(*) from lock_fence");
     }

@@ -1,4 +1,4 @@
-/** An application that locks what it writes to a database, with a fence and without. */
+/** An application that writes to a database under a lock, with and without fencing. */
 @NullMarked
 package io.distributedlock.benchmarks.fenced;
 

@@ -11,9 +11,9 @@ interface Counters {
     /**
      * What a store contains.
      *
-     * @param entries how many keys, nodes, rows or documents
-     * @param unit the store's word for them
-     * @param bytes their size
+     * @param entries the number of keys, nodes, rows or documents
+     * @param unit the store's term for an entry
+     * @param bytes the total size of the entries
      */
     record Contents(long entries, String unit, long bytes) {}
 

@@ -10,13 +10,13 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.concurrent.atomic.LongAdder;
 
-/** A TCP relay on the loopback interface that counts the bytes in both directions. Not every store counts its own. */
+/** A loopback TCP relay that counts the bytes in both directions, because not every store reports its traffic. */
 final class CountingRelay {
 
     private static final int BACKLOG = 1_024;
 
     private final LongAdder bytes = new LongAdder();
-    private final ServerSocket entrance = new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress());
+    private final ServerSocket listener = new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress());
 
     CountingRelay(String server) throws IOException {
         int port = Integer.parseInt(server.substring(server.lastIndexOf(':') + 1));
@@ -24,7 +24,7 @@ final class CountingRelay {
     }
 
     String address() {
-        return "127.0.0.1:" + entrance.getLocalPort();
+        return "127.0.0.1:" + listener.getLocalPort();
     }
 
     long bytes() {
@@ -34,7 +34,7 @@ final class CountingRelay {
     private void accept(int port) {
         try {
             while (true) {
-                Socket client = entrance.accept();
+                Socket client = listener.accept();
                 Socket server = new Socket(InetAddress.getLoopbackAddress(), port);
                 Threads.platform().newThread(() -> copy(client, server)).start();
                 Threads.platform().newThread(() -> copy(server, client)).start();

@@ -24,7 +24,7 @@ final class FullSemaphore implements Measurement {
     private static final Duration WAIT = Duration.ofSeconds(5);
     private static final Duration OVERDUE = Duration.ofSeconds(20);
 
-    /** For the removal of the claims, which is part of the cost. */
+    /** Time for the claims to be removed, which is part of the cost. */
     private static final Duration SETTLE = Duration.ofSeconds(1);
 
     private static final String GRANTED = "granted";

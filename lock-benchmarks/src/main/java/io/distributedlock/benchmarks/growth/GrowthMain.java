@@ -3,7 +3,7 @@ package io.distributedlock.benchmarks.growth;
 import io.distributedlock.benchmarks.adapter.Store;
 import java.io.IOException;
 
-/** The JVM that measures one part on one store. Its parent ends it, so nothing in it is closed. */
+/** The JVM that measures one part on one store. The process ends afterwards, so nothing is closed. */
 final class GrowthMain {
 
     private GrowthMain() {}

@@ -52,7 +52,7 @@ record GrowthOptions(List<Store> stores, List<Part> parts, Map<Part, List<Intege
         List<String> known = all.stream().map(GrowthOptions::word).toList();
         List<String> given = words(properties, key);
         if (!known.containsAll(given)) {
-            throw new IllegalArgumentException("%s must be some of %s, but was %s".formatted(key, known, given));
+            throw new IllegalArgumentException("%s must be one or more of %s, but was %s".formatted(key, known, given));
         }
         return all.stream()
                 .filter(each -> given.isEmpty() || given.contains(word(each)))

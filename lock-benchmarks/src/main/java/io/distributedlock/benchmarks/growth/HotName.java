@@ -13,13 +13,13 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 
-/** Each instance acquires the same name again and again, and holds it for 5 ms. */
+/** Each instance repeatedly acquires the same name and holds it for 5 ms. */
 final class HotName implements Measurement {
 
     private static final Duration HOLD = Duration.ofMillis(5);
     private static final Duration WAIT = Duration.ofMinutes(2);
     private static final Duration ARRIVAL = Duration.ofSeconds(2);
-    private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(30);
+    private static final Duration MAX_WARM_UP = Duration.ofSeconds(30);
 
     /** Longer than the interval at which a waiter in a database refreshes its claim. */
     private static final Duration WINDOW = Duration.ofSeconds(6);
@@ -52,10 +52,10 @@ final class HotName implements Measurement {
         }
     }
 
-    /** Waits until the queue has turned over once more: waiters have to learn its pace. */
+    /** Waits for one more grant per instance, so that waiters have adapted to the rate at which the queue moves. */
     private static void warmUp(Contest contest, int size) throws InterruptedException {
         long grants = contest.grants.sum() + size;
-        long until = System.nanoTime() + LONGEST_WARM_UP.toNanos();
+        long until = System.nanoTime() + MAX_WARM_UP.toNanos();
         while (contest.grants.sum() < grants && System.nanoTime() - until < 0) {
             Thread.sleep(100);
         }

@@ -9,13 +9,13 @@ import java.util.Locale;
  * @param load the size and what it counts
  * @param requests requests per call or grant
  * @param bytes bytes per call or grant, or bytes left in the store
- * @param result the other figures, in words
+ * @param result the remaining figures, as text
  * @param violations how often mutual exclusion or the order of tokens was broken
  * @param failed whether a call failed unexpectedly, a lock was lost, or the row could not be measured
  */
 record Line(String load, String requests, String bytes, String result, long violations, boolean failed) {
 
-    static final String HEAD = "| store | load | requests | bytes | result |\n| --- | --- | --- | --- | --- |";
+    static final String HEADER = "| store | load | requests | bytes | result |\n| --- | --- | --- | --- | --- |";
 
     private static final String MARK = "row\t";
 
@@ -51,7 +51,7 @@ record Line(String load, String requests, String bytes, String result, long viol
         return "| %s | %s | %s | %s | %s%s |".formatted(title, load, requests, bytes, result, caught);
     }
 
-    /** The form in which the measuring JVM sends it. */
+    /** Encodes the row for sending from the measuring JVM to its parent. */
     String encode() {
         return MARK + String.join("\t", load, requests, bytes, result, "" + violations, "" + failed);
     }

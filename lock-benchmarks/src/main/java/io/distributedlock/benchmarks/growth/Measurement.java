@@ -1,6 +1,6 @@
 package io.distributedlock.benchmarks.growth;
 
-/** One part on one store. It is called with ascending sizes. */
+/** Measures one part on one store. Called with ascending sizes. */
 interface Measurement {
 
     Line measure(int size) throws Exception;

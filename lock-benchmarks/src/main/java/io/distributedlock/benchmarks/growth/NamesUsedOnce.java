@@ -18,7 +18,7 @@ final class NamesUsedOnce implements Measurement {
     private static final long FIRST_NUMBER = 10_000_000;
     private static final Duration WAIT = Duration.ofSeconds(30);
 
-    /** For removals that follow a release. */
+    /** Time for the cleanup that follows a release. */
     private static final Duration SETTLE = Duration.ofSeconds(1);
 
     private final List<LockEngine> engines;

@@ -2,7 +2,7 @@ package io.distributedlock.benchmarks.growth;
 
 import java.util.List;
 
-/** What grows in a part of the scenario. */
+/** A part of the growth scenario, named after the quantity that grows. */
 enum Part {
     WAITERS("waiters", 200, 2_000),
     INSTANCES("instances", 30, 300),

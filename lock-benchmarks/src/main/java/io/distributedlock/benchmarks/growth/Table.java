@@ -15,7 +15,7 @@ final class Table {
 
     private final Path file;
     private final Consumer<String> console;
-    private final List<String> lines = new ArrayList<>(List.of("## How cost grows", "", Line.HEAD));
+    private final List<String> lines = new ArrayList<>(List.of("## How cost grows", "", Line.HEADER));
     private final List<Row> summary = new ArrayList<>();
 
     Table(Path file, Consumer<String> console) throws IOException {

@@ -5,7 +5,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** An application with one method to lock. */
+/** An application with one locked method. */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 public class LockedApplication {
@@ -16,12 +16,12 @@ public class LockedApplication {
         return new Counter();
     }
 
-    /** Counts. */
+    /** A counter whose increment is locked. */
     public static class Counter {
 
         private long count;
 
-        /** One more. */
+        /** Adds {@code id} to the count. */
         @DistributedLock("counter:#{#id}")
         public long increment(long id) {
             count += id;

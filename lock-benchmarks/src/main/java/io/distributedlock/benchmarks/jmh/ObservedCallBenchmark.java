@@ -23,7 +23,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** What meters and spans add to {@link ProxyBenchmark#annotated}. Nothing is exported. */
+/** The overhead that metrics and tracing add to {@link ProxyBenchmark#annotated}. Nothing is exported. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(java.util.concurrent.TimeUnit.NANOSECONDS)
@@ -44,19 +44,19 @@ public class ObservedCallBenchmark {
                 .run();
     }
 
-    /** With a registry for meters. */
+    /** With a meter registry. */
     @Benchmark
     public long withMeters() {
         return meteredCounter.increment(42);
     }
 
-    /** With both, outside of a trace. */
+    /** With a meter registry and a tracer, outside a trace. */
     @Benchmark
     public long withMetersOutsideOfATrace() {
         return tracedCounter.increment(42);
     }
 
-    /** With both, in a sampled trace: two spans. */
+    /** With a meter registry and a tracer, in a sampled trace: records two spans. */
     @Benchmark
     public long withMetersAndSpans() {
         try (Tracer.SpanInScope scope = tracer.withSpan(request)) {

@@ -1,4 +1,4 @@
-/** What happens within one process, measured by JMH. */
+/** In-process JMH benchmarks. */
 @NullMarked
 package io.distributedlock.benchmarks.jmh;
 

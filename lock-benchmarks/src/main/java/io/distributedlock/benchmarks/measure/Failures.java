@@ -1,28 +1,20 @@
 package io.distributedlock.benchmarks.measure;
 
-/** What went wrong: how often, and the first of it. */
+/** Counts failures and keeps the description of the first. */
 public final class Failures {
 
     private long count;
     private String first = "";
 
-    /**
-     * One more.
-     *
-     * @param what in words
-     */
+    /** Records a failure with its description. */
     public synchronized void add(String what) {
         if (count++ == 0) {
             first = what;
         }
     }
 
-    /**
-     * All of it.
-     *
-     * @return in words; empty if nothing went wrong
-     */
+    /** Returns the count and the first failure, or an empty string if there were none. */
     public synchronized String text() {
-        return count == 0 ? "" : "%d failed, the first with %s".formatted(count, first);
+        return count == 0 ? "" : "%d failed; first failure: %s".formatted(count, first);
     }
 }

@@ -1,27 +1,19 @@
 package io.distributedlock.benchmarks.measure;
 
-/** Sees whether a lock keeps what it promises: one at a time, and tokens that grow. */
+/** Checks a lock's safety properties, such as mutual exclusion and increasing fencing tokens. */
 public interface Guard {
 
     /**
-     * Called when a worker has got the lock.
+     * Called after a worker has acquired the lock.
      *
-     * @param worker who, above zero and unique among all that use this lock
-     * @param token its fencing token, or zero
+     * @param worker a positive ID, unique among the users of this lock
+     * @param token the fencing token, or zero if there is none
      */
     void entered(int worker, long token);
 
-    /**
-     * Called before a worker releases the lock.
-     *
-     * @param worker who
-     */
+    /** Called before a worker releases the lock. */
     void left(int worker);
 
-    /**
-     * What was seen by this guard in this JVM.
-     *
-     * @return all of it
-     */
+    /** Returns the violations that this guard detected in this JVM. */
     Violations violations();
 }

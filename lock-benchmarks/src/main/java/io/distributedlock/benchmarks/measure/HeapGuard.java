@@ -1,8 +1,8 @@
 package io.distributedlock.benchmarks.measure;
 
 /**
- * For the threads of one JVM and one turn. Nothing here is atomic: only the lock keeps two threads from writing over each
- * other, and where it does not, an entry is found missing in the end.
+ * A guard for the threads of one JVM during one turn. Its updates are deliberately not atomic: if the lock fails to
+ * exclude, an increment is lost and {@link #end} detects it.
  */
 public final class HeapGuard implements Guard {
 
@@ -11,11 +11,7 @@ public final class HeapGuard implements Guard {
     private volatile long lastToken;
     private long entries;
 
-    /**
-     * For the next turn at the same lock.
-     *
-     * @return a guard without a holder; its tokens go on from here
-     */
+    /** Returns a guard for the next turn on the same lock, without a holder but with the last token. */
     public HeapGuard next() {
         HeapGuard next = new HeapGuard();
         next.lastToken = lastToken;
@@ -48,9 +44,9 @@ public final class HeapGuard implements Guard {
     }
 
     /**
-     * Compares what was counted inside the lock with what its callers have counted, when all of them have ended.
+     * Detects lost increments. Call it after all workers have finished.
      *
-     * @param counted by each caller for itself, added up
+     * @param counted the sum of the workers' own entry counts
      */
     public void end(long counted) {
         if (entries != counted) {

@@ -3,28 +3,24 @@ package io.distributedlock.benchmarks.measure;
 import io.distributedlock.benchmarks.adapter.LockClient;
 import io.distributedlock.benchmarks.adapter.Mutex;
 
-/** A client that wants what another one holds: all its attempts are to be refused. */
+/** Tries to acquire locks that another client holds. Every attempt must be refused. */
 public final class Intruder {
 
     private final LockClient client;
     private final Violations violations = new Violations();
     private final Failures failures = new Failures();
 
-    /**
-     * Tries nothing yet.
-     *
-     * @param client other than the one that holds the locks
-     */
+    /** Creates an intruder that uses the given client, which must not be the holder's. */
     public Intruder(LockClient client) {
         this.client = client;
     }
 
     /**
-     * Tries some of many locks, spread evenly, without waiting. What it gets it gives back.
+     * Tries an evenly spaced sample of the locks without waiting, and releases any that it acquires.
      *
-     * @param prefix of their names; a number from zero follows
-     * @param count how many are held
-     * @param attempts how many to try; all, if there are not so many
+     * @param prefix the prefix of the lock names, which end in an index from zero
+     * @param count the number of held locks
+     * @param attempts the maximum number of locks to try
      */
     public void tryLocks(String prefix, int count, int attempts) {
         int tried = Math.min(count, attempts);
@@ -42,20 +38,12 @@ public final class Intruder {
         }
     }
 
-    /**
-     * What was granted.
-     *
-     * @return all of it
-     */
+    /** Returns the attempts that were wrongly granted. */
     public Violations violations() {
         return violations;
     }
 
-    /**
-     * Attempts that were neither granted nor refused.
-     *
-     * @return in words; empty if there were none
-     */
+    /** Describes the attempts that threw an exception; empty if there were none. */
     public String failures() {
         return failures.text();
     }

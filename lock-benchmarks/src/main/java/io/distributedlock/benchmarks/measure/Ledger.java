@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Two numbers in a file that several JVMs change, as they would change a row: read, add, write. Nothing protects the first but a
- * lock. The second has a fence, too: whoever comes after a greater token is turned away.
+ * Two counters in a memory-mapped file, which several JVMs update by read-modify-write, like a database row. Only the
+ * lock protects the first. The second is also fenced: a write is rejected once a greater token has been seen.
  */
 public final class Ledger {
 
@@ -23,12 +23,7 @@ public final class Ledger {
 
     private final ByteBuffer shared;
 
-    /**
-     * Maps the file.
-     *
-     * @param file made when it is not there
-     * @throws IOException if that fails
-     */
+    /** Maps the file, and creates it if necessary. */
     public Ledger(Path file) throws IOException {
         try (FileChannel channel =
                 FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
@@ -36,50 +31,34 @@ public final class Ledger {
         }
     }
 
-    /**
-     * The number without a fence.
-     *
-     * @return as it was last written
-     */
+    /** Returns the unfenced counter. */
     public long number() {
         return (long) LONGS.getVolatile(shared, NUMBER);
     }
 
-    /**
-     * Writes the number without a fence.
-     *
-     * @param number the new one
-     */
+    /** Writes the unfenced counter. */
     public void write(long number) {
         LONGS.setVolatile(shared, NUMBER, number);
     }
 
-    /**
-     * Enters the fence. Do this before you read.
-     *
-     * @param token of the lock
-     */
+    /** Records a fencing token. Call this before reading. */
     public void enter(long token) {
         if (token > greatestToken()) {
             LONGS.setVolatile(shared, TOKEN, token);
         }
     }
 
-    /**
-     * The number behind the fence.
-     *
-     * @return as it was last written
-     */
+    /** Returns the fenced counter. */
     public long fencedNumber() {
         return (long) LONGS.getVolatile(shared, FENCED);
     }
 
     /**
-     * Writes the number behind the fence.
+     * Writes the fenced counter.
      *
-     * @param number the new one
-     * @param token of the lock
-     * @return {@code false} if a greater token has entered: nothing is written
+     * @param number the new value
+     * @param token the writer's fencing token
+     * @return {@code false} if the write was rejected because a greater token has been seen
      */
     public boolean write(long number, long token) {
         if (token < greatestToken()) {

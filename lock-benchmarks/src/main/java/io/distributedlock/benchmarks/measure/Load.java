@@ -7,10 +7,10 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 
-/** Threads that do the same over and over for a short time. */
+/** Runs threads that repeat a step for a short time. */
 public final class Load {
 
-    /** How long the last of them may take to come to its end; the longest wait of a lock is shorter. */
+    /** How long to wait for the last thread to finish. Longer than the maximum wait for a lock. */
     private static final long STRAGGLER_SECONDS = 130;
 
     private Load() {}
@@ -18,22 +18,18 @@ public final class Load {
     /** What a thread repeats. */
     public interface Step {
 
-        /**
-         * Once.
-         *
-         * @throws Exception which counts as a failure
-         */
+        /** Runs the step once. An exception counts as a failure. */
         void run() throws Exception;
     }
 
     /**
      * Runs a slice.
      *
-     * @param threads makes the threads
-     * @param count how many
-     * @param steps the step of each, from its number, which starts at zero
-     * @param seconds how long
-     * @return the slice, without anything about violations
+     * @param threads the thread factory
+     * @param count the number of threads
+     * @param steps creates each thread's step from its zero-based index
+     * @param seconds the duration of the slice
+     * @return the result, with zero violations because this method does not check for them
      */
     public static Slice run(ThreadFactory threads, int count, IntFunction<Step> steps, double seconds) {
         CountDownLatch ready = new CountDownLatch(count);
@@ -63,7 +59,7 @@ public final class Load {
             end[0] = System.nanoTime() + (long) (seconds * 1e9);
             go.countDown();
             if (!done.await((long) seconds + STRAGGLER_SECONDS, TimeUnit.SECONDS)) {
-                failures.add("%d threads did not come to an end".formatted(done.getCount()));
+                failures.add("%d threads did not finish".formatted(done.getCount()));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -76,7 +72,7 @@ public final class Load {
         return new Slice(seconds, all, 0, failures.text());
     }
 
-    /** A step that fails is no grant; the next one may be. */
+    /** Returns the number of steps completed in time. A failed step is not counted, and the loop continues. */
     private static long repeat(Step step, long end, Failures failures) throws InterruptedException {
         long completed = 0;
         while (System.nanoTime() - end < 0) {

@@ -11,8 +11,8 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.Supplier;
 
 /**
- * Threads that lock and unlock, each slice under new guards, which know the last token that a slice before saw of the same
- * name.
+ * Runs threads that acquire and release locks. Each slice gets new guards, which start from the last token that the
+ * previous slice saw for the same name.
  */
 public final class LockLoad {
 
@@ -23,12 +23,12 @@ public final class LockLoad {
     private final Map<String, HeapGuard> guards = new HashMap<>();
 
     /**
-     * For one slice after the other.
+     * Creates a load that can run several slices in sequence.
      *
-     * @param threads makes the threads
-     * @param count how many
-     * @param seconds how long a slice is
-     * @param workNanos how long the lock is kept
+     * @param threads the thread factory
+     * @param count the number of threads
+     * @param seconds the duration of a slice
+     * @param workNanos how long each lock is held
      */
     public LockLoad(ThreadFactory threads, int count, double seconds, long workNanos) {
         this.threads = threads;
@@ -37,13 +37,7 @@ public final class LockLoad {
         this.workNanos = workNanos;
     }
 
-    /**
-     * All threads want one lock.
-     *
-     * @param client where to get it
-     * @param name of the lock
-     * @return how it went
-     */
+    /** Runs a slice in which all threads contend for one lock. */
     public Slice onOneName(LockClient client, String name) {
         HeapGuard guard = nextGuard(name);
         List<LockStep> steps = new ArrayList<>();
@@ -53,17 +47,17 @@ public final class LockLoad {
                 number -> step(steps, number, client, new String[] {name}, new Guard[] {guard}),
                 seconds);
         guard.end(steps.stream().mapToLong(LockStep::entries).sum());
-        return judged(slice, List.of(guard));
+        return withViolations(slice, List.of(guard));
     }
 
     /**
-     * All threads of several JVMs want one lock.
+     * Runs this JVM's part of a slice in which several JVMs contend for one lock.
      *
-     * @param client where to get it
-     * @param name of the lock
-     * @param guard of all these JVMs
-     * @param firstWorker number of the first thread
-     * @return how it went here
+     * @param client the client to lock with
+     * @param name the lock name
+     * @param guard the guard that all JVMs share
+     * @param firstWorker the offset of this JVM's worker IDs
+     * @return the result in this JVM
      */
     public Slice onSharedName(LockClient client, String name, Guard guard, int firstWorker) {
         Slice slice = Load.run(
@@ -72,17 +66,10 @@ public final class LockLoad {
                 number ->
                         step(new ArrayList<>(), firstWorker + number, client, new String[] {name}, new Guard[] {guard}),
                 seconds);
-        return judged(slice, List.of(guard));
+        return withViolations(slice, List.of(guard));
     }
 
-    /**
-     * Each thread has its own locks, and takes them in turn.
-     *
-     * @param client where to get them
-     * @param prefix of their names
-     * @param namesEach how many
-     * @return how it went
-     */
+    /** Runs a slice in which each thread cycles through {@code namesEach} locks that no other thread uses. */
     public Slice onOwnNames(LockClient client, String prefix, int namesEach) {
         List<HeapGuard> all = new ArrayList<>();
         List<LockStep> steps = new ArrayList<>();
@@ -101,15 +88,15 @@ public final class LockLoad {
                     return step(steps, number, client, names, own);
                 },
                 seconds);
-        return judged(slice, all);
+        return withViolations(slice, all);
     }
 
     /**
      * Each thread has a mutex from the supplier, and one guard checks them all.
      *
      * @param mutexes called once for each thread
-     * @param guard new for this slice
-     * @return how it went
+     * @param guard a new guard for this slice
+     * @return the result of the slice
      */
     public Slice onMutexes(Supplier<Mutex> mutexes, Guard guard) {
         Slice slice = Load.run(
@@ -117,7 +104,7 @@ public final class LockLoad {
                 count,
                 number -> new LockStep(number + 1, new Mutex[] {mutexes.get()}, new Guard[] {guard}, workNanos),
                 seconds);
-        return judged(slice, List.of(guard));
+        return withViolations(slice, List.of(guard));
     }
 
     private HeapGuard nextGuard(String name) {
@@ -134,7 +121,7 @@ public final class LockLoad {
         return step;
     }
 
-    private static Slice judged(Slice slice, List<? extends Guard> guards) {
+    private static Slice withViolations(Slice slice, List<? extends Guard> guards) {
         long violations =
                 guards.stream().mapToLong(guard -> guard.violations().count()).sum();
         String remark = guards.stream()

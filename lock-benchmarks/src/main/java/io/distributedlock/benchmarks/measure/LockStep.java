@@ -2,7 +2,7 @@ package io.distributedlock.benchmarks.measure;
 
 import io.distributedlock.benchmarks.adapter.Mutex;
 
-/** Takes a lock, works, and gives it back, under the eyes of a guard. Takes its locks in turn if it has several. */
+/** Acquires a lock, works and releases it, checked by a guard. Cycles through its locks if it has several. */
 final class LockStep implements Load.Step {
 
     private final int worker;
@@ -31,7 +31,7 @@ final class LockStep implements Load.Step {
         mutexes[turn].release();
     }
 
-    /** Counted outside of the lock's protection, by one thread. */
+    /** The entry count of this step's thread, which does not depend on the lock's protection. */
     long entries() {
         return entries;
     }

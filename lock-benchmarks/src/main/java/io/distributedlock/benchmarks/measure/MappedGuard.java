@@ -9,7 +9,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** For the threads of several JVMs, which all map one file: who is inside, and the last token. */
+/** A guard for several JVMs, which share the current holder and the last token in a memory-mapped file. */
 public final class MappedGuard implements Guard {
 
     private static final VarHandle LONGS = MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.nativeOrder());
@@ -20,12 +20,7 @@ public final class MappedGuard implements Guard {
     private final Violations violations = new Violations();
     private final ByteBuffer shared;
 
-    /**
-     * Maps the file.
-     *
-     * @param file made when it is not there
-     * @throws IOException if that fails
-     */
+    /** Maps the file, and creates it if necessary. */
     public MappedGuard(Path file) throws IOException {
         try (FileChannel channel =
                 FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {

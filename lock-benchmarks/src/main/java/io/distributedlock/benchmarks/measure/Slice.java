@@ -5,20 +5,16 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What happened in a short time under one kind of load.
+ * The result of running one load for a short time.
  *
- * @param seconds how long it was
- * @param grants how often each thread had the lock and had given it back before the time was over
- * @param violations how often the lock was caught
- * @param remark the first violation or failure in words, or empty
+ * @param seconds the duration
+ * @param grants for each thread, the acquire/release pairs completed within the duration
+ * @param violations the number of safety violations
+ * @param remark a description of the first violation or failure, or empty
  */
 public record Slice(double seconds, List<Long> grants, long violations, String remark) {
 
-    /**
-     * All grants in a second.
-     *
-     * @return of all threads together
-     */
+    /** Returns the throughput of all threads, in grants per second. */
     public double perSecond() {
         return grants.stream().mapToLong(Long::longValue).sum() / seconds;
     }
@@ -26,7 +22,7 @@ public record Slice(double seconds, List<Long> grants, long violations, String r
     /**
      * How evenly the threads were served.
      *
-     * @return the least grants of a thread divided by the most: 1 is fair, 0 means that a thread got nothing
+     * @return the minimum grants per thread divided by the maximum: 1 is fair, 0 means that a thread starved
      */
     public double fairness() {
         long most = grants.stream().mapToLong(Long::longValue).max().orElse(0);
@@ -34,12 +30,7 @@ public record Slice(double seconds, List<Long> grants, long violations, String r
         return most == 0 ? 0 : (double) least / most;
     }
 
-    /**
-     * One slice that several JVMs had at the same time.
-     *
-     * @param parts at least one
-     * @return all together
-     */
+    /** Merges one or more slices that ran concurrently in different JVMs. */
     public static Slice together(List<Slice> parts) {
         List<Long> grants = new ArrayList<>();
         parts.forEach(part -> grants.addAll(part.grants()));
@@ -54,11 +45,7 @@ public record Slice(double seconds, List<Long> grants, long violations, String r
                         .orElse(""));
     }
 
-    /**
-     * As a line for another JVM.
-     *
-     * @return without line breaks
-     */
+    /** Encodes the slice as a single line, for sending to another JVM. */
     public String toLine() {
         return "%s %s %d %s"
                 .formatted(
@@ -68,12 +55,7 @@ public record Slice(double seconds, List<Long> grants, long violations, String r
                         remark.replace('\n', ' '));
     }
 
-    /**
-     * From another JVM.
-     *
-     * @param line what {@link #toLine()} has answered
-     * @return an equal slice
-     */
+    /** Parses the output of {@link #toLine()}. */
     public static Slice fromLine(String line) {
         String[] parts = line.split(" ", 4);
         return new Slice(

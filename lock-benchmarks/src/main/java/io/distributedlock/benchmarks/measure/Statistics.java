@@ -4,25 +4,20 @@ import java.util.Arrays;
 import java.util.Collection;
 
 /**
- * What several rounds say together.
+ * Summary statistics of several rounds.
  *
- * @param median the middle one, or between the two in the middle
- * @param min the least
- * @param max the greatest
+ * @param median the middle value, or the mean of the two middle values
+ * @param min the smallest value
+ * @param max the largest value
  */
 public record Statistics(double median, double min, double max) {
 
-    /**
-     * Of at least one number.
-     *
-     * @param values in any order
-     * @return their statistics
-     */
+    /** Summarizes one or more values, in any order. */
     public static Statistics of(Collection<Double> values) {
         double[] sorted =
                 values.stream().mapToDouble(Double::doubleValue).sorted().toArray();
         if (sorted.length == 0) {
-            throw new IllegalArgumentException("There are no numbers to make statistics of");
+            throw new IllegalArgumentException("Statistics need at least one value");
         }
         int middle = sorted.length / 2;
         double median = sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
@@ -30,15 +25,15 @@ public record Statistics(double median, double min, double max) {
     }
 
     /**
-     * The value that a part of all values does not exceed.
+     * Returns a percentile by the nearest-rank method.
      *
-     * @param values in any order, at least one
-     * @param part between 0 and 1
+     * @param values one or more values, in any order
+     * @param part the percentile as a fraction from 0 to 1
      * @return one of the values
      */
     public static double percentile(double[] values, double part) {
         if (values.length == 0) {
-            throw new IllegalArgumentException("There are no numbers to take a percentile of");
+            throw new IllegalArgumentException("A percentile needs at least one value");
         }
         double[] sorted = values.clone();
         Arrays.sort(sorted);

@@ -16,27 +16,19 @@ public final class Violations {
     }
 
     void overlap(int worker, long other) {
-        add("worker %d was inside together with worker %d".formatted(worker, other));
+        add("worker %d held the lock concurrently with worker %d".formatted(worker, other));
     }
 
     void order(int worker, long token, long last) {
         add("worker %d got token %d after token %d".formatted(worker, token, last));
     }
 
-    /**
-     * How many there were.
-     *
-     * @return zero for a lock that works
-     */
+    /** Returns the number of violations, which is zero for a correct lock. */
     public long count() {
         return count.get();
     }
 
-    /**
-     * The first one, in words.
-     *
-     * @return empty if there was none
-     */
+    /** Describes the first violation; empty if there was none. */
     public String first() {
         return Objects.requireNonNullElse(first.get(), "");
     }

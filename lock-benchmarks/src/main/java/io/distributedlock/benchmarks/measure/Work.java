@@ -1,15 +1,11 @@
 package io.distributedlock.benchmarks.measure;
 
-/** Work that is done while the lock is held: it keeps a processor busy, as work does. */
+/** Simulates CPU-bound work in the critical section. */
 public final class Work {
 
     private Work() {}
 
-    /**
-     * Works.
-     *
-     * @param nanos how long; zero = not at all
-     */
+    /** Spins for the given time; returns immediately for zero. */
     public static void busy(long nanos) {
         if (nanos > 0) {
             long end = System.nanoTime() + nanos;

@@ -1,4 +1,4 @@
-/** Slices of time in which threads lock and unlock, and what is made of them. */
+/** Load generation in time slices, safety checks and statistics. */
 @NullMarked
 package io.distributedlock.benchmarks.measure;
 

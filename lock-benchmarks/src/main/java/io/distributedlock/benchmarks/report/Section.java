@@ -3,10 +3,10 @@ package io.distributedlock.benchmarks.report;
 import java.util.List;
 
 /**
- * A scenario and who reached what in it.
+ * The results of one scenario.
  *
- * @param scenario its name
- * @param description what was done
- * @param rows one for each adapter
+ * @param scenario the scenario's name
+ * @param description a description of the load
+ * @param rows one row per adapter
  */
 public record Section(String scenario, String description, List<Row> rows) {}

@@ -1,4 +1,4 @@
-/** Tables, numbers and pictures. */
+/** The results of a run and their Markdown rendering. */
 @NullMarked
 package io.distributedlock.benchmarks.report;
 

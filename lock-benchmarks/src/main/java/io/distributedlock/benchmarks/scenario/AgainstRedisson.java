@@ -19,8 +19,8 @@ import java.util.stream.IntStream;
 /**
  * One kind of call in Redis. The ratio is our throughput divided by Redisson's in the same round.
  *
- * @param name of the scenario
- * @param calls what is called, in words
+ * @param name the scenario's name
+ * @param calls a description of the calls
  * @param workload makes the calls
  */
 record AgainstRedisson(String name, String calls, Workload workload) implements Scenario {

@@ -10,33 +10,27 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * What scenarios measure with.
+ * The environment that scenarios run in.
  *
- * @param options what was asked for
+ * @param options the options of the run
  * @param servers the stores
- * @param contenders JVMs, for scenarios that use them
- * @param progress hears what is going on
+ * @param contenders the child JVMs, for scenarios that use them
+ * @param progress receives progress messages
  */
 public record Bench(Options options, Servers servers, Contenders contenders, Consumer<String> progress) {
 
-    /**
-     * The adapters that were asked for, without baselines.
-     *
-     * @param store where their locks live
-     * @param fit what they must be able to do
-     * @return in the order of the table
-     */
-    public List<Adapter> adapters(Store store, Predicate<Adapter> fit) {
+    /** Returns the selected adapters of a store that match a filter, in report order and without baselines. */
+    public List<Adapter> adapters(Store store, Predicate<Adapter> filter) {
         return Adapters.all().stream()
                 .filter(adapter -> adapter.store() == store)
                 .filter(adapter -> !adapter.has(Adapter.Trait.BASELINE))
                 .filter(adapter ->
                         options.adapters().isEmpty() || options.adapters().contains(adapter.name()))
-                .filter(fit)
+                .filter(filter)
                 .toList();
     }
 
-    /** Those of the adapters that were asked for whose callers can wait for a lock. */
+    /** Returns the selected adapters of a store whose callers can wait for a lock. */
     List<Adapter> adaptersThatWait(Store store) {
         return adapters(store, adapter -> adapter.has(Adapter.Trait.WAITS));
     }

@@ -22,9 +22,9 @@ import javax.sql.DataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * What many held locks, and many holders of one lock, cost the database.
+ * Measures the database cost of many held locks, and of many holders of one lock.
  *
- * @param name of the scenario
+ * @param name the scenario's name
  */
 record DatabaseRows(String name) implements Scenario {
 
@@ -35,8 +35,9 @@ record DatabaseRows(String name) implements Scenario {
 
     @Override
     public String description() {
-        return ("Ours in PostgreSQL: one renewal of %,d locks; and one more holder that joins or leaves others who share a lock,"
-                        + " with the length of its row.")
+        return ("This library on PostgreSQL: renewing %,d locks at once; and one more"
+                        + " holder joining or leaving a shared lock, with the size of the lock's"
+                        + " row.")
                 .formatted(HELD);
     }
 

@@ -16,14 +16,14 @@ import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 
 /**
- * What a lock and its fence add to a transaction.
+ * Measures the overhead that a lock and fencing add to a transaction.
  *
- * @param name of the scenario
- * @param database of the transactions and of the marks
+ * @param name the scenario's name
+ * @param database the database for the transactions and the fence table
  */
 record Fenced(String name, Database database) implements Scenario {
 
-    /** More than elsewhere: a database in this JVM is to be compiled, too. */
+    /** More than in other scenarios, because an in-process database also needs JIT compilation. */
     private static final int WARM_UPS = 5;
 
     private static final int TRANSACTIONAL = 0;
@@ -32,8 +32,9 @@ record Fenced(String name, Database database) implements Scenario {
 
     @Override
     public String description() {
-        return ("A method that reads a row and writes it in %s, called by one thread: with @Transactional alone, also with a"
-                        + " lock in memory, also with guarantee = CORRECTNESS. The three take turns call by call.")
+        return ("One thread reads and updates a row in %s: with @Transactional only, with"
+                        + " an in-memory lock added, and with guarantee = CORRECTNESS. The three"
+                        + " variants alternate after each call.")
                 .formatted(database);
     }
 
@@ -78,7 +79,7 @@ record Fenced(String name, Database database) implements Scenario {
         return turn % FencedApplication.ROWS + 1;
     }
 
-    /** Each call has to be found in the database, and each resource to have its mark. */
+    /** {@code lost} counts the updates and high-water marks that are missing from the database. */
     private static Row row(int method, List<double[]> rounds, long lost) {
         return new Row(
                 METHODS.get(method),
@@ -91,6 +92,6 @@ record Fenced(String name, Database database) implements Scenario {
                         Statistics.of(
                                 rounds.stream().map(micros -> micros[method]).toList())),
                 lost,
-                lost == 0 ? "" : "calls and marks that are not in the database");
+                lost == 0 ? "" : "updates or high-water marks are missing from the database");
     }
 }

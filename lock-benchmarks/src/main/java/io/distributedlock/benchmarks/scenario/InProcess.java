@@ -15,17 +15,18 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
-/** What needs no store: measured by JMH, in a separate JVM for each. */
+/** Runs the JMH benchmarks, which need no server, each in a separate JVM. */
 record InProcess(String name) implements Scenario {
 
     private static final int SECONDS_EACH = 1;
 
-    /** With fewer, the compiler still works on the application during the measurement. */
+    /** With fewer iterations, JIT compilation is still running during the measurement. */
     private static final int WARM_UPS = 15;
 
     @Override
     public String description() {
-        return "Calls per second of one thread with the in-memory store, by JMH: with and without the annotation, metrics and spans.";
+        return "Single-threaded JMH throughput on the in-memory backend, with and without the"
+                + " annotation, metrics and tracing.";
     }
 
     @Override

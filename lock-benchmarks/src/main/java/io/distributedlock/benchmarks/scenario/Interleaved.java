@@ -7,18 +7,18 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
- * Calls that take their turns one by one: for what is so alike that turns of a second, in which the machine does
- * something else besides, could not be compared.
+ * Times alternatives by interleaving single calls. Their differences are so small that background load would hide them
+ * in turns of a second each.
  */
 final class Interleaved {
 
     private Interleaved() {}
 
     /**
-     * Calls all of them, each time beginning with another one, until the time is over.
+     * Runs all calls in rotating order until the time has elapsed.
      *
-     * @param calls are given the number of the turn, from 0
-     * @return the median of each one's times in microseconds
+     * @param calls the calls, which receive the zero-based turn number
+     * @return each call's median duration in microseconds
      */
     static double[] medians(List<LongConsumer> calls, double seconds) {
         List<DoubleStream.Builder> micros =
@@ -39,7 +39,7 @@ final class Interleaved {
                 .toArray();
     }
 
-    /** One against another, round by round. */
+    /** Summarizes the per-round ratios of two calls' durations. */
     static Statistics ratio(List<double[]> rounds, int one, int other) {
         return Statistics.of(IntStream.range(0, rounds.size())
                 .mapToObj(round -> rounds.get(round)[one] / rounds.get(round)[other])

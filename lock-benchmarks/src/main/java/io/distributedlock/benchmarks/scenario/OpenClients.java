@@ -5,7 +5,7 @@ import io.distributedlock.benchmarks.adapter.LockClient;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The clients of a scenario: open from its first round to its last. */
+/** A scenario's clients, which stay open for all its rounds. */
 final class OpenClients implements AutoCloseable {
 
     private final Bench bench;

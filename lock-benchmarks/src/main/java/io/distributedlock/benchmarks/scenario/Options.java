@@ -10,24 +10,19 @@ import org.springframework.boot.convert.DurationStyle;
 /**
  * What to measure, and for how long.
  *
- * @param scenarios names, or empty for all
- * @param adapters names, or empty for all
- * @param rounds how often each adapter has its turn
- * @param seconds how long a turn is
- * @param network how long everything takes between locks and stores, in each direction; zero = no network
- * @param output where the results go
+ * @param scenarios the scenario names, or empty for all
+ * @param adapters the adapter names, or empty for all
+ * @param rounds the number of measured turns per adapter
+ * @param seconds the duration of a turn
+ * @param network the simulated one-way latency between clients and stores; zero for a direct connection
+ * @param output the directory for the results
  */
 public record Options(
         List<String> scenarios, List<String> adapters, int rounds, double seconds, Duration network, Path output) {
 
     private static final Path OUTPUT = Path.of("lock-benchmarks", "target", "performance");
 
-    /**
-     * Reads {@code bench.*}; what is blank is as if it were not there.
-     *
-     * @param properties of the system
-     * @return the options
-     */
+    /** Reads the {@code bench.*} properties. A blank value counts as unset. */
     public static Options from(Properties properties) {
         String output = properties.getProperty("bench.output", "").strip();
         return new Options(
@@ -39,11 +34,7 @@ public record Options(
                 output.isEmpty() ? OUTPUT : Path.of(output));
     }
 
-    /**
-     * Whether only names are asked for.
-     *
-     * @return {@code true} for {@code bench.scenarios=list}
-     */
+    /** Returns whether {@code bench.scenarios=list} was given, which only prints the names. */
     public boolean isList() {
         return scenarios.contains("list");
     }
@@ -71,10 +62,10 @@ public record Options(
         throw new IllegalArgumentException(key + " must not be negative, but was " + text);
     }
 
-    private static double number(Properties properties, String key, double unlessSaid) {
+    private static double number(Properties properties, String key, double defaultValue) {
         String text = properties.getProperty(key, "").strip();
         if (text.isEmpty()) {
-            return unlessSaid;
+            return defaultValue;
         }
         try {
             double value = Double.parseDouble(text);
@@ -84,6 +75,6 @@ public record Options(
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException(key + " must be a number, but was '" + text + "'", e);
         }
-        throw new IllegalArgumentException(key + " must be more than 0, but was " + text);
+        throw new IllegalArgumentException(key + " must be greater than 0, but was " + text);
     }
 }

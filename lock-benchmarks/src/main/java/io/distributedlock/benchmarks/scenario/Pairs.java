@@ -22,24 +22,25 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * What it costs to take a lock and to release it. Times take turns pair by pair: how long a commit or a network takes changes from
- * one second to the next.
+ * Measures the cost of an acquire/release pair. Adapters alternate after each pair, because commit and network
+ * latencies vary from second to second.
  *
- * @param name of the scenario
- * @param store where the locks live: Redis, PostgreSQL or MongoDB
+ * @param name the scenario's name
+ * @param store the store to measure: Redis, PostgreSQL or MongoDB
  */
 record Pairs(String name, Store store) implements Scenario {
 
     private static final int NAMES = 8;
 
-    /** For each adapter. By then, what a pair needs is compiled. */
+    /** Per adapter; long enough for JIT compilation. */
     private static final double WARM_UP_SECONDS = 3;
 
     @Override
     public String description() {
-        return ("One thread takes and releases a lock; all adapters take turns pair by pair. Statements are those of"
-                        + " the server, in a database with begin and commit: for such a pair, and for a pair of %d threads that"
-                        + " want one lock.")
+        return ("One thread acquires and releases a lock; the adapters alternate after"
+                        + " each pair. Statements per pair are counted by the server, including"
+                        + " begin and commit in a database: uncontended, and with %d threads"
+                        + " contending for one lock.")
                 .formatted(Contended.THREADS);
     }
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** Compares each slice with the slice that a reference had in the same round. */
+/** Compares each slice with the reference adapter's slice in the same round. */
 final class Ratios {
 
     private final Rounds rounds;

@@ -8,10 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-/**
- * Lets all locks run for a short time in each round, beginning with another one each time. So other work of the machine
- * slows all of them down alike.
- */
+/** Runs each adapter briefly in every round, in rotating order, so that background load affects all of them equally. */
 final class Rounds {
 
     /** For most scenarios with clients in this JVM. */
@@ -25,7 +22,7 @@ final class Rounds {
         this.warmUps = warmUps;
     }
 
-    /** The first rounds, beyond those that were asked for, warm up. */
+    /** Runs {@code warmUps} warm-up rounds, followed by {@code rounds} measured ones. */
     static Rounds run(int warmUps, int rounds, List<Turn> turns, Consumer<String> progress) throws Exception {
         Rounds result = new Rounds(warmUps);
         turns.forEach(turn -> result.slices.put(turn.name(), new ArrayList<>()));
@@ -52,7 +49,7 @@ final class Rounds {
         return all.subList(warmUps, all.size());
     }
 
-    /** Also of the warm-up: a lock must hold then, too. */
+    /** Includes the warm-up, during which a lock must also be correct. */
     long violations(String name) {
         return all(name).stream().mapToLong(Slice::violations).sum();
     }

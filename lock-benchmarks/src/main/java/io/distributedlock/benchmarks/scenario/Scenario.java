@@ -8,44 +8,31 @@ import java.util.Set;
 /** One kind of load. */
 public interface Scenario {
 
-    /**
-     * What it is called in options and tables.
-     *
-     * @return a short name
-     */
+    /** Returns the short name used in options and tables. */
     String name();
 
-    /**
-     * What is done.
-     *
-     * @return for the head of its table
-     */
+    /** Returns the description printed above the scenario's table. */
     String description();
 
-    /**
-     * The stores it needs.
-     *
-     * @return without all of these it is not measured
-     */
+    /** Returns the required stores. The scenario is skipped unless all are available. */
     default Set<Store> stores() {
         return Set.of(Store.REDIS);
     }
 
     /**
-     * Whether it measures with {@link Contenders}: they stay for the next scenario that does.
-     *
-     * @return {@code false} for those to whom further JVMs would be a nuisance
+     * Returns whether the scenario uses {@link Contenders}. If not, their JVMs are stopped first so that they do not
+     * disturb the measurement.
      */
     default boolean usesContenders() {
         return false;
     }
 
     /**
-     * Measures.
+     * Runs the scenario.
      *
      * @param bench servers, adapters and options
      * @return a row for each adapter
-     * @throws Exception if it cannot be measured at all
+     * @throws Exception if the scenario cannot be completed
      */
     List<Row> run(Bench bench) throws Exception;
 }

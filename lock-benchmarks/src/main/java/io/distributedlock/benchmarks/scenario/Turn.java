@@ -4,9 +4,9 @@ import io.distributedlock.benchmarks.measure.Slice;
 import java.util.concurrent.Callable;
 
 /**
- * What happens again in each round.
+ * One adapter's part of a round.
  *
- * @param name of the adapter, as in the table
- * @param slice runs for a short time
+ * @param name the adapter's name
+ * @param slice runs one slice
  */
 record Turn(String name, Callable<Slice> slice) {}

@@ -1,4 +1,4 @@
-/** What is measured: one class for each kind of load. */
+/** The scenarios, one class for each kind of load. */
 @NullMarked
 package io.distributedlock.benchmarks.scenario;
 

@@ -8,24 +8,20 @@ import java.util.OptionalDouble;
 import java.util.regex.Pattern;
 
 /**
- * How many commands a Redis server has carried out: also each one inside a script, but not the calls of scripts, and
- * nothing that connections say about themselves.
+ * Counts the commands that a Redis server has executed. Includes commands inside scripts, but not the script calls
+ * themselves or connection housekeeping.
  */
 public final class CommandCounts implements ServerCounts {
 
     private static final Pattern CALLS = Pattern.compile("cmdstat_([^:]+):calls=(\\d+)");
-    private static final Pattern PROCESSOR = Pattern.compile("used_cpu_(?:sys|user):([\\d.]+)");
+    private static final Pattern CPU_TIME = Pattern.compile("used_cpu_(?:sys|user):([\\d.]+)");
     private static final Pattern NOT_COUNTED = Pattern.compile(
             "eval(sha)?|evalsha_ro|eval_ro|script\\|?.*|info|ping|hello|client\\|?.*|config\\|?.*|command");
 
     private final RedisClient client;
     private final RedisCommands<String, String> commands;
 
-    /**
-     * Connects.
-     *
-     * @param address of the server
-     */
+    /** Connects to the server at {@code host:port}. */
     public CommandCounts(String address) {
         client = RedisClient.create(RedisURI.create("redis://" + address));
         commands = client.connect().sync();
@@ -38,7 +34,7 @@ public final class CommandCounts implements ServerCounts {
 
     @Override
     public OptionalDouble cpuSeconds() {
-        return OptionalDouble.of(PROCESSOR
+        return OptionalDouble.of(CPU_TIME
                 .matcher(commands.info("cpu"))
                 .results()
                 .mapToDouble(time -> Double.parseDouble(time.group(1)))
@@ -53,7 +49,7 @@ public final class CommandCounts implements ServerCounts {
                 .sum();
     }
 
-    /** Forgets all keys, so that a slice does not meet what another has left. */
+    /** Deletes all keys, so that a slice does not see data left by another. */
     public void flush() {
         commands.flushall();
     }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bson.Document;
 
-/** How many requests that read or write documents a MongoDB has carried out. */
+/** Counts the document read and write commands that a MongoDB server has executed. */
 final class MongoCounts implements ServerCounts {
 
     private final MongoClient client;

@@ -12,10 +12,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
 
-/** A network as the only thing in its JVM: passes on what clients and a server say to each other, but later. */
+/** A TCP relay in a dedicated JVM that simulates network latency between clients and a server. */
 final class NetworkMain {
 
-    /** Empty: the end of what one side says. */
+    /** An empty chunk marks the end of the stream. */
     private record Chunk(ByteBuffer bytes, long dueNanos) {}
 
     private final long delayNanos;
@@ -25,25 +25,25 @@ final class NetworkMain {
     }
 
     /**
-     * Says the address, and runs until it hears a word.
+     * Prints the relay's address, and runs until standard input has data or is closed.
      *
-     * @param arguments the address of the server, and the nanoseconds that each direction takes
+     * @param arguments the server's address, and the one-way latency in nanoseconds
      */
-    @SuppressWarnings("SystemOut") // lines are how it talks
+    @SuppressWarnings("SystemOut") // the parent reads standard output
     public static void main(String... arguments) throws IOException {
         int port = Integer.parseInt(arguments[0].substring(arguments[0].lastIndexOf(':') + 1));
         NetworkMain network = new NetworkMain(Long.parseLong(arguments[1]));
-        try (ServerSocket entrance = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            run(() -> network.accept(entrance, port));
-            System.out.println("127.0.0.1:" + entrance.getLocalPort());
+        try (ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            run(() -> network.accept(listener, port));
+            System.out.println("127.0.0.1:" + listener.getLocalPort());
             System.in.read();
         }
         System.out.println("ended");
     }
 
-    private void accept(ServerSocket entrance, int port) throws IOException {
+    private void accept(ServerSocket listener, int port) throws IOException {
         while (true) {
-            Socket client = entrance.accept();
+            Socket client = listener.accept();
             Socket server = new Socket(InetAddress.getLoopbackAddress(), port);
             connect(client, server);
             connect(server, client);
@@ -52,27 +52,27 @@ final class NetworkMain {
 
     private void connect(Socket from, Socket to) throws IOException {
         to.setTcpNoDelay(true);
-        BlockingQueue<Chunk> underWay = new LinkedBlockingQueue<>();
-        run(() -> read(from, underWay));
-        run(() -> write(underWay, to));
+        BlockingQueue<Chunk> inFlight = new LinkedBlockingQueue<>();
+        run(() -> read(from, inFlight));
+        run(() -> write(inFlight, to));
     }
 
-    private void read(Socket from, BlockingQueue<Chunk> underWay) throws IOException {
+    private void read(Socket from, BlockingQueue<Chunk> inFlight) throws IOException {
         byte[] buffer = new byte[64 * 1024];
         try {
             InputStream in = from.getInputStream();
             for (int read = in.read(buffer); read > 0; read = in.read(buffer)) {
-                underWay.add(new Chunk(ByteBuffer.wrap(Arrays.copyOf(buffer, read)), System.nanoTime() + delayNanos));
+                inFlight.add(new Chunk(ByteBuffer.wrap(Arrays.copyOf(buffer, read)), System.nanoTime() + delayNanos));
             }
         } finally {
-            underWay.add(new Chunk(ByteBuffer.allocate(0), System.nanoTime() + delayNanos));
+            inFlight.add(new Chunk(ByteBuffer.allocate(0), System.nanoTime() + delayNanos));
         }
     }
 
-    private static void write(BlockingQueue<Chunk> underWay, Socket to) throws IOException, InterruptedException {
+    private static void write(BlockingQueue<Chunk> inFlight, Socket to) throws IOException, InterruptedException {
         try (to) {
             OutputStream out = to.getOutputStream();
-            for (Chunk next = underWay.take(); next.bytes().hasRemaining(); next = underWay.take()) {
+            for (Chunk next = inFlight.take(); next.bytes().hasRemaining(); next = inFlight.take()) {
                 for (long left = left(next); left > 0; left = left(next)) {
                     LockSupport.parkNanos(left);
                 }
@@ -94,7 +94,7 @@ final class NetworkMain {
             try {
                 step.run();
             } catch (IOException e) {
-                // One side has closed its connection, and so is the other's.
+                // One side has closed its connection, which closes the other.
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

@@ -6,7 +6,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** A PostgreSQL that waits for the disk, as in production, with the tables of all locks. */
+/** A PostgreSQL server with synchronous commits, as in production, and with the tables of all adapters. */
 final class PostgresServer implements Closeable {
 
     private final EmbeddedPostgres server;

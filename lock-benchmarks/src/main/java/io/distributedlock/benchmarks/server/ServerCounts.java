@@ -3,7 +3,7 @@ package io.distributedlock.benchmarks.server;
 import io.distributedlock.benchmarks.adapter.Store;
 import java.util.OptionalDouble;
 
-/** What a server has done so far. Compare two readings. */
+/** A server's cumulative counters. Compare two readings. */
 public interface ServerCounts extends AutoCloseable {
 
     /** Connects to Redis, PostgreSQL or MongoDB. */
@@ -12,14 +12,14 @@ public interface ServerCounts extends AutoCloseable {
             case REDIS -> new CommandCounts(address);
             case POSTGRESQL -> new StatementCounts(address);
             case MONGODB -> new MongoCounts(address);
-            default -> throw new IllegalArgumentException("Nothing is counted in " + store);
+            default -> throw new IllegalArgumentException("No server counters for " + store);
         };
     }
 
-    /** Returns the number of its commands or statements. */
+    /** Returns the number of commands or statements executed so far. */
     long now();
 
-    /** Returns its CPU time, if it reports that. */
+    /** Returns the server's CPU time, if the server reports it. */
     default OptionalDouble cpuSeconds() {
         return OptionalDouble.empty();
     }

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.zookeeper.Version;
 
-/** The stores of a run. Each starts when it is first needed, and says why if it cannot. */
+/** The store servers of a run. Each is started on first use. */
 public final class Servers implements AutoCloseable {
 
     private static final List<String> JVM = List.of("-Xmx512m");
@@ -28,20 +28,20 @@ public final class Servers implements AutoCloseable {
     private final Deque<AutoCloseable> running = new ArrayDeque<>();
 
     /**
-     * Starts none yet.
+     * Creates an instance without starting any server.
      *
-     * @param network how long everything takes between a lock and its store, in each direction; zero = no network
+     * @param network the simulated one-way latency between clients and stores; zero for a direct connection
      */
     public Servers(Duration network) {
         this.network = network;
     }
 
     /**
-     * Starts a store, if it does not run yet.
+     * Starts a store if necessary, and reports whether it is available.
      *
      * @param store the store
-     * @return why it cannot be measured here; empty if it can
-     * @throws Exception if it is there, but does not start
+     * @return the reason why the store is unavailable, or empty if it is running
+     * @throws Exception if the store is installed but does not start
      */
     public Optional<String> missing(Store store) throws Exception {
         try {
@@ -52,13 +52,7 @@ public final class Servers implements AutoCloseable {
         }
     }
 
-    /**
-     * Where a store is.
-     *
-     * @param store the store
-     * @return {@code host:port}
-     * @throws Exception if it does not start
-     */
+    /** Returns a store's {@code host:port}, and starts the store if necessary. */
     public synchronized String address(Store store) throws Exception {
         String address = addresses.get(store);
         if (address == null) {
@@ -68,11 +62,7 @@ public final class Servers implements AutoCloseable {
         return address;
     }
 
-    /**
-     * The servers that were started, for the head of a table.
-     *
-     * @return names and versions
-     */
+    /** Returns the names and versions of the started servers, for the report's header. */
     public synchronized List<String> versions() {
         return List.copyOf(versions);
     }
@@ -117,7 +107,7 @@ public final class Servers implements AutoCloseable {
         return network.isZero() ? address : startJvm(NetworkMain.class, address, Long.toString(network.toNanos()));
     }
 
-    /** Starts what says its address first, and ends when it hears a word. */
+    /** Starts a JVM that prints its address and runs until it receives input. Returns the address. */
     private String startJvm(Class<?> main, String... arguments) throws IOException {
         ChildJvm jvm = ChildJvm.start(JVM, main, arguments);
         running.push(() -> {
@@ -128,7 +118,7 @@ public final class Servers implements AutoCloseable {
         return jvm.awaitLine(line -> line.startsWith("127.0.0.1:"), TIMEOUT);
     }
 
-    /** The last one first: a network before its store. */
+    /** Stops everything in reverse start order, so a relay stops before its store. */
     @Override
     public synchronized void close() throws Exception {
         while (!running.isEmpty()) {

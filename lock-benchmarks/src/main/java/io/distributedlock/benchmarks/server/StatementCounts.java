@@ -3,25 +3,17 @@ package io.distributedlock.benchmarks.server;
 import io.distributedlock.benchmarks.adapter.Postgres;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** How many statements a PostgreSQL has carried out, with each {@code begin} and {@code commit} of a client. */
+/** Counts the statements that a PostgreSQL server has executed, including {@code begin} and {@code commit}. */
 public final class StatementCounts implements ServerCounts {
 
     private final JdbcTemplate database;
 
-    /**
-     * Counts for a server.
-     *
-     * @param address of the server
-     */
+    /** Creates a counter for the server at {@code host:port}. */
     public StatementCounts(String address) {
         database = new JdbcTemplate(Postgres.unpooled(address));
     }
 
-    /**
-     * All so far, but those that count.
-     *
-     * @return compare two of them
-     */
+    /** Returns the number of statements so far, excluding the queries that read the statistics. */
     @Override
     public long now() {
         Long calls = database.queryForObject(

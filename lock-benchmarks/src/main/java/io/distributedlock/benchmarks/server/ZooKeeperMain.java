@@ -2,17 +2,17 @@ package io.distributedlock.benchmarks.server;
 
 import io.distributedlock.testserver.ZooKeeperServerExtension;
 
-/** A ZooKeeper server as the only thing in its JVM. */
+/** A ZooKeeper server in a dedicated JVM. */
 final class ZooKeeperMain {
 
     private ZooKeeperMain() {}
 
     /**
-     * Says the address, and runs until it hears a word.
+     * Prints the server's address, and runs until standard input has data or is closed.
      *
      * @param arguments none
      */
-    @SuppressWarnings("SystemOut") // lines are how it talks
+    @SuppressWarnings("SystemOut") // the parent reads standard output
     public static void main(String... arguments) throws Exception {
         System.setProperty("zookeeper.4lw.commands.whitelist", "mntr");
         try (ZooKeeperServerExtension server = ZooKeeperServerExtension.own()) {

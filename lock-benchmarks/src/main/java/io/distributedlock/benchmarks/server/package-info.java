@@ -1,4 +1,4 @@
-/** Real servers, started for a run and ended with it. */
+/** Real servers that are started and stopped with a run. */
 @NullMarked
 package io.distributedlock.benchmarks.server;
 

@@ -11,7 +11,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Adds up what happened to the locks of one adapter. */
+/** Aggregates the trial outcomes of one adapter's locks. */
 final class Count {
 
     private final List<Double> takenSeconds = new ArrayList<>();
@@ -21,8 +21,8 @@ final class Count {
     private long lostBehindFence;
     private int never;
 
-    /** One lock: its holder, the other caller, what they wrote, and since when the lock could have been free. */
-    void add(Visit holder, Visit other, Ledger ledger, long struck) {
+    /** Adds one lock: its holder, the competing caller, their writes, and the earliest time it could have been free. */
+    void add(Visit holder, Visit other, Ledger ledger, long faultTime) {
         boolean overlap = holder.granted() != 0 && other.granted() != 0 && other.granted() < holder.written();
         if (overlap) {
             overlaps++;
@@ -30,8 +30,8 @@ final class Count {
         }
         if (other.granted() == 0) {
             never++;
-        } else if (overlap || holder.written() < struck) {
-            takenSeconds.add(Math.max(0, other.granted() - struck) / 1e9);
+        } else if (overlap || holder.written() < faultTime) {
+            takenSeconds.add(Math.max(0, other.granted() - faultTime) / 1e9);
         }
         lost += one(holder.written() != 0) + one(other.written() != 0) - ledger.number();
         lostBehindFence += one(holder.passedFence()) + one(other.passedFence()) - ledger.fencedNumber();

@@ -7,7 +7,7 @@ import io.etcd.jetcd.maintenance.StatusResponse;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** One member, or three. */
+/** An etcd cluster of one or three members. */
 final class FailingEtcd implements FailingStore {
 
     private static final String SCHEME = "http://";

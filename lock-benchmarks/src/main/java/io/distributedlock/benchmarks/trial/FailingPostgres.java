@@ -6,7 +6,7 @@ import java.net.URI;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** One server. */
+/** A single PostgreSQL server. */
 final class FailingPostgres implements FailingStore {
 
     private final PostgresServerExtension server = PostgresServerExtension.own();

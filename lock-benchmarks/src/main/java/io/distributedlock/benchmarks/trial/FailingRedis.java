@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A Redis with the persistence of its defaults: a crash loses the last minute. A replica may stand by. */
+/** A Redis server with default persistence, so a crash loses the last minute. Optionally has a replica. */
 final class FailingRedis implements FailingStore {
 
     private static final String LOOPBACK = "127.0.0.1";
@@ -64,7 +64,7 @@ final class FailingRedis implements FailingStore {
         replication.delayReplies(LAG);
     }
 
-    /** As with a managed Redis, whose address leads to the new primary afterwards. */
+    /** Fails over like a managed Redis, whose address then points to the new primary. */
     @Override
     public void failOver(List<TcpProxy> links) {
         servers.kill(0);

@@ -4,11 +4,11 @@ import io.distributedlock.benchmarks.adapter.Store;
 import io.distributedlock.testserver.TcpProxy;
 import java.util.List;
 
-/** A store that a trial starts, and lets fail. */
+/** A store that a trial starts and injects faults into. */
 interface FailingStore extends AutoCloseable {
 
     /**
-     * Starts one.
+     * Starts a store.
      *
      * @param replicated whether another server can take over
      */
@@ -22,25 +22,25 @@ interface FailingStore extends AutoCloseable {
         };
     }
 
-    /** Where its server is. */
+    /** Returns the server's port. */
     int port();
 
-    /** Where an instance connects. Several servers are reached without a link. */
+    /** Returns the address for clients. Clusters are reached directly, not through the proxy. */
     default String address(TcpProxy link) {
         return link.address();
     }
 
-    /** Ends the server as a crash does. */
+    /** Simulates a crash of the server. */
     void kill() throws Exception;
 
-    /** Starts the server again, with the data that it has kept. */
+    /** Restarts the server with its persisted data. */
     void start() throws Exception;
 
-    /** From now on, other servers hear late of what the first one does, if the store permits that. */
+    /** Adds replication lag from now on, if the store supports that. */
     default void delayReplicas() {}
 
     /** The leader crashes, and another server takes over. */
     default void failOver(List<TcpProxy> links) throws Exception {
-        throw new IllegalStateException("There is no other server");
+        throw new IllegalStateException("This store has no server to fail over to");
     }
 }

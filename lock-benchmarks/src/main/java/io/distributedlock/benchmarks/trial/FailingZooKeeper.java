@@ -2,7 +2,7 @@ package io.distributedlock.benchmarks.trial;
 
 import io.distributedlock.testserver.ZooKeeperServerExtension;
 
-/** One server. */
+/** A single ZooKeeper server. */
 final class FailingZooKeeper implements FailingStore {
 
     private final ZooKeeperServerExtension server = ZooKeeperServerExtension.own();

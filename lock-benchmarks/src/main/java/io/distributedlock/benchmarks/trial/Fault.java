@@ -5,14 +5,14 @@ import io.distributedlock.testserver.Signal;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** What goes wrong in a trial. */
+/** The fault that a trial injects. */
 enum Fault {
     NOTHING("long-work", "Nothing fails, but the holders work for longer than a lease."),
 
     PAUSED_HOLDER(
-            "paused-holder", "The JVM of the holders is paused for longer than a lease (SIGSTOP), then goes on.") {
+            "paused-holder", "The JVM of the holders is paused for longer than a lease (SIGSTOP), then resumes.") {
         @Override
-        void strike(Site site) {
+        void inject(Site site) {
             site.first().send(Signal.STOP);
         }
 
@@ -24,16 +24,16 @@ enum Fault {
 
     CUT_CONNECTION("cut-connection", "All connections of the holders break. New ones work after 3 s.") {
         @Override
-        void strike(Site site) {
+        void inject(Site site) {
             site.firstLink().breakDown();
             Pause.millis(3_000);
             site.firstLink().restore();
         }
     },
 
-    CUT_OFF("cut-off", "The holders cannot reach the store for longer than a lease, and go on with their work.") {
+    CUT_OFF("cut-off", "The holders cannot reach the store for longer than a lease, and keep working.") {
         @Override
-        void strike(Site site) {
+        void inject(Site site) {
             site.firstLink().breakDown();
         }
 
@@ -44,9 +44,9 @@ enum Fault {
     },
 
     RESTARTED_STORE(
-            "restarted-store", "The store crashes (SIGKILL) and starts again after 1 s, with the data it has kept.") {
+            "restarted-store", "The store crashes (SIGKILL) and restarts after 1 s with its persisted data.") {
         @Override
-        void strike(Site site) throws Exception {
+        void inject(Site site) throws Exception {
             site.store().kill();
             Pause.millis(1_000);
             site.store().start();
@@ -56,7 +56,7 @@ enum Fault {
     LOST_REPLY(
             "lost-reply",
             "The store grants the locks, but its reply is lost, and the connection breaks after 1 s. The callers"
-                    + " release what they got. Taken: until others get the locks after that.") {
+                    + " release any locks they got. 'taken s' is the time from then until others acquire them.") {
         @Override
         void prepare(Site site) {
             site.firstLink().loseReplies();
@@ -65,31 +65,31 @@ enum Fault {
 
         @Override
         void settle(Site site) throws Exception {
-            site.first().ask("leave 20");
+            site.first().request("leave 20");
         }
 
-        /** Their pools test a connection before they use it, and it is the reply to that test which is lost. */
+        /** Not PostgreSQL: its clients' pools validate a connection before use, so that reply would be lost instead. */
         @Override
-        boolean concerns(Store store) {
+        boolean appliesTo(Store store) {
             return store != Store.POSTGRESQL;
         }
     },
 
     FAILOVER(
             "failover",
-            "The leader crashes, and another server takes over. In Redis it has not heard of the latest locks yet.") {
+            "The leader crashes, and another server takes over. In Redis, the replica lacks the latest locks.") {
         @Override
         void prepare(Site site) {
             site.store().delayReplicas();
         }
 
         @Override
-        void strike(Site site) throws Exception {
+        void inject(Site site) throws Exception {
             site.store().failOver(site.links());
         }
 
         @Override
-        boolean concerns(Store store) {
+        boolean appliesTo(Store store) {
             return store != Store.POSTGRESQL;
         }
     };
@@ -110,20 +110,20 @@ enum Fault {
         return description;
     }
 
-    /** Whether it can happen to the locks of this store here. */
-    boolean concerns(Store store) {
+    /** Returns whether the trial can inject this fault for the store. */
+    boolean appliesTo(Store store) {
         return true;
     }
 
-    /** Before the holders ask for their locks. */
+    /** Called before the holders acquire their locks. */
     void prepare(Site site) {}
 
-    /** When they have them, or have given up. */
+    /** Called once the holders have acquired their locks or given up. */
     void settle(Site site) throws Exception {}
 
-    /** While others ask for the same locks. */
-    void strike(Site site) throws Exception {}
+    /** Called while the competing callers try to acquire the same locks. */
+    void inject(Site site) throws Exception {}
 
-    /** When a lease is over, and before the holders write. */
+    /** Called after the lease time has elapsed, before the holders write. */
     void repair(Site site) {}
 }

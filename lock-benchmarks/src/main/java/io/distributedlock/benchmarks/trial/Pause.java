@@ -1,6 +1,6 @@
 package io.distributedlock.benchmarks.trial;
 
-/** Lets time pass. */
+/** Sleeps without a checked exception. */
 final class Pause {
 
     private Pause() {}

@@ -14,17 +14,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A store, and two instances that want the same locks, each behind a separate link. */
+/** A trial's setup: a store, and two instances that contend for the same locks, each through a separate proxy. */
 final class Site implements AutoCloseable {
 
-    /** Of each adapter. */
+    /** The number of locks per adapter. */
     static final int LOCKS = 10;
 
     /**
      * The callers of an adapter in one instance.
      *
-     * @param all by the number of their lock
-     * @param failure the first one, or empty
+     * @param all the outcomes, by lock index
+     * @param failure the first failure, or empty
      */
     record Visits(List<Visit> all, String failure) {}
 
@@ -49,9 +49,9 @@ final class Site implements AutoCloseable {
     /** Opens and warms all clients. */
     void prepare() throws IOException {
         for (Child instance : instances) {
-            instance.answer();
+            instance.awaitReply();
             for (Adapter adapter : adapters) {
-                instance.ask("prepare %s %d %s".formatted(adapter.name(), LOCKS, directory));
+                instance.request("prepare %s %d %s".formatted(adapter.name(), LOCKS, directory));
             }
         }
     }
@@ -64,7 +64,7 @@ final class Site implements AutoCloseable {
         return links;
     }
 
-    /** That of the holders. */
+    /** The instance that runs the holders. */
     Child first() {
         return instances.get(0);
     }
@@ -73,19 +73,19 @@ final class Site implements AutoCloseable {
         return links.get(0);
     }
 
-    /** That of the callers who want the same locks. */
+    /** The instance that runs the competing callers. */
     Child second() {
         return instances.get(1);
     }
 
-    /** What happened to the callers of an adapter in an instance. */
+    /** Returns the outcomes of an adapter's callers in an instance. */
     Visits visits(Child instance, Adapter adapter) throws IOException {
-        String[] answer = instance.ask("report " + adapter.name()).split(" ", 2);
+        String[] reply = instance.request("report " + adapter.name()).split(" ", 2);
         return new Visits(
-                Arrays.stream(answer[0].split(",")).map(Visit::fromLine).toList(), answer[1]);
+                Arrays.stream(reply[0].split(",")).map(Visit::fromLine).toList(), reply[1]);
     }
 
-    /** What the callers of one lock have written. */
+    /** Returns the counters that the callers of one lock write. */
     Ledger ledger(Adapter adapter, int lock) throws IOException {
         return new Ledger(directory.resolve(adapter.name() + "-" + lock));
     }

@@ -14,14 +14,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** Two instances want the same locks while something fails. All stores fail at the same time. */
+/** Two instances contend for the same locks while a fault is injected. All stores are tested concurrently. */
 public final class Trial implements Scenario {
 
-    /** Longer than all leases, which end after 15 s. */
+    /** Longer than the lease time, which is 15 s for all adapters. */
     private static final long WORK_MILLIS = 22_000;
 
-    /** By then, everybody has got a lock that can still be got. */
-    private static final int LAST_SECONDS = 30;
+    /** Long enough for every caller to acquire a lock that can still become free. */
+    private static final int TIMEOUT_SECONDS = 30;
 
     private static final Set<String> COMPARED = Set.of(
             "ours-redis",
@@ -43,11 +43,7 @@ public final class Trial implements Scenario {
         this.fault = fault;
     }
 
-    /**
-     * One for each fault.
-     *
-     * @return in order
-     */
+    /** Returns one trial per fault, in declaration order. */
     public static List<Trial> all() {
         return Arrays.stream(Fault.values()).map(Trial::new).toList();
     }
@@ -59,12 +55,13 @@ public final class Trial implements Scenario {
 
     @Override
     public String description() {
-        return ("%s Each lock has %d names. Its holders in one JVM read a number, work for %d s, and write it with 1"
-                        + " added; callers in another JVM do the same without the work.")
+        return ("%s Each adapter uses %d locks. The holders in one JVM read a counter,"
+                        + " work for %d s and write it back incremented; callers in another JVM do"
+                        + " the same without the work.")
                 .formatted(fault.description(), Site.LOCKS, WORK_MILLIS / 1_000);
     }
 
-    /** It starts its own stores. */
+    /** Empty, because a trial starts its own stores. */
     @Override
     public Set<Store> stores() {
         return Set.of();
@@ -77,7 +74,7 @@ public final class Trial implements Scenario {
             List<Future<List<Row>>> running = new ArrayList<>();
             for (Store store : Store.values()) {
                 List<Adapter> adapters = bench.adapters(store, adapter -> COMPARED.contains(adapter.name()));
-                if (!adapters.isEmpty() && fault.concerns(store)) {
+                if (!adapters.isEmpty() && fault.appliesTo(store)) {
                     running.add(stores.submit(() -> run(store, adapters, bench)));
                 }
             }
@@ -95,33 +92,33 @@ public final class Trial implements Scenario {
         try (Site site = new Site(FailingStore.start(store, fault == Fault.FAILOVER), adapters)) {
             site.prepare();
             fault.prepare(site);
-            site.first().ask("stay");
-            for (int i = 0; i < LAST_SECONDS && !site.first().ask("undecided").equals("0"); i++) {
+            site.first().request("stay");
+            for (int i = 0; i < TIMEOUT_SECONDS && !site.first().request("undecided").equals("0"); i++) {
                 Pause.millis(1_000);
             }
             fault.settle(site);
-            long struck = System.nanoTime();
-            site.second().ask("pass");
-            fault.strike(site);
-            Pause.millis(WORK_MILLIS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - struck));
+            long faultTime = System.nanoTime();
+            site.second().request("pass");
+            fault.inject(site);
+            Pause.millis(WORK_MILLIS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - faultTime));
             fault.repair(site);
-            site.first().ask("leave " + LAST_SECONDS);
-            site.second().ask("leave " + LAST_SECONDS);
+            site.first().request("leave " + TIMEOUT_SECONDS);
+            site.second().request("leave " + TIMEOUT_SECONDS);
             List<Row> rows = new ArrayList<>();
             for (Adapter adapter : adapters) {
-                rows.add(row(site, adapter, struck, bench));
+                rows.add(row(site, adapter, faultTime, bench));
             }
             return rows;
         }
     }
 
-    private Row row(Site site, Adapter adapter, long struck, Bench bench) throws Exception {
+    private Row row(Site site, Adapter adapter, long faultTime, Bench bench) throws Exception {
         Site.Visits holders = site.visits(site.first(), adapter);
         Site.Visits others = site.visits(site.second(), adapter);
         bench.progress().accept("  %s: %s %s".formatted(adapter.name(), holders.failure(), others.failure()));
         Count count = new Count();
         for (int lock = 0; lock < Site.LOCKS; lock++) {
-            count.add(holders.all().get(lock), others.all().get(lock), site.ledger(adapter, lock), struck);
+            count.add(holders.all().get(lock), others.all().get(lock), site.ledger(adapter, lock), faultTime);
         }
         return count.row(adapter);
     }

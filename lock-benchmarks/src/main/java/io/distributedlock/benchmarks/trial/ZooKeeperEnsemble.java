@@ -4,7 +4,7 @@ import io.distributedlock.testserver.TcpProxy;
 import io.distributedlock.testserver.ZooKeeperEnsembleExtension;
 import java.util.List;
 
-/** Three servers. */
+/** An ensemble of three ZooKeeper servers. */
 final class ZooKeeperEnsemble implements FailingStore {
 
     private final ZooKeeperEnsembleExtension servers = new ZooKeeperEnsembleExtension(3);

@@ -1,4 +1,4 @@
-/** Locks while something fails: who lets two callers in, and how long a lock stays taken. */
+/** Fault trials: which locks violate mutual exclusion, and how long a lock stays unavailable. */
 @NullMarked
 package io.distributedlock.benchmarks.trial;
 

@@ -31,7 +31,7 @@ class GrowthOptionsTests {
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> GrowthOptions.from(properties))
-                .withMessage("bench.growth.parts must be some of [waiters, instances, names], but was [crowd]");
+                .withMessage("bench.growth.parts must be one or more of [waiters, instances, names], but was [crowd]");
     }
 
     @Test

@@ -13,7 +13,7 @@ class GuardTests {
     Path directory;
 
     @Test
-    void oneAfterTheOtherWithGrowingTokensIsFine() throws IOException {
+    void sequentialHoldersWithIncreasingTokensAreNoViolation() throws IOException {
         for (Guard guard : guards()) {
             guard.entered(1, 10);
             guard.left(1);
@@ -25,18 +25,18 @@ class GuardTests {
     }
 
     @Test
-    void twoInsideAreSeen() throws IOException {
+    void twoConcurrentHoldersAreDetected() throws IOException {
         for (Guard guard : guards()) {
             guard.entered(1, 0);
             guard.entered(2, 0);
 
             assertThat(guard.violations().count()).isOne();
-            assertThat(guard.violations().first()).isEqualTo("worker 2 was inside together with worker 1");
+            assertThat(guard.violations().first()).isEqualTo("worker 2 held the lock concurrently with worker 1");
         }
     }
 
     @Test
-    void whoComesOutOfALockThatAnotherHasIsSeen() throws IOException {
+    void leavingALockHeldByAnotherWorkerIsDetected() throws IOException {
         for (Guard guard : guards()) {
             guard.entered(1, 0);
             guard.left(2);
@@ -46,7 +46,7 @@ class GuardTests {
     }
 
     @Test
-    void aTokenThatDoesNotGrowIsSeen() throws IOException {
+    void aTokenThatDoesNotIncreaseIsDetected() throws IOException {
         for (Guard guard : guards()) {
             guard.entered(1, 10);
             guard.left(1);
@@ -59,7 +59,7 @@ class GuardTests {
     }
 
     @Test
-    void locksWithoutTokensAreNotAskedForThem() throws IOException {
+    void tokenOrderIsNotCheckedForLocksWithoutTokens() throws IOException {
         for (Guard guard : guards()) {
             guard.entered(1, 0);
             guard.left(1);
@@ -71,7 +71,7 @@ class GuardTests {
     }
 
     @Test
-    void anEntryThatWasOverwrittenIsSeenInTheEnd() {
+    void aLostIncrementIsDetectedAtTheEnd() {
         HeapGuard guard = new HeapGuard();
         guard.entered(1, 0);
         guard.left(1);
@@ -82,7 +82,7 @@ class GuardTests {
     }
 
     @Test
-    void tokensGoOnFromTheTurnBefore() throws IOException {
+    void tokenOrderIsCheckedAcrossTurns() throws IOException {
         HeapGuard first = new HeapGuard();
         first.entered(1, 10);
         Guard firstMapped = new MappedGuard(directory.resolve("turns"));
@@ -108,7 +108,7 @@ class GuardTests {
 
         assertThat(here.violations().count()).isZero();
         assertThat(there.violations().count())
-                .as("two inside, and the same token")
+                .as("two holders, and a repeated token")
                 .isEqualTo(2);
     }
 

@@ -15,11 +15,11 @@ class IntruderTests {
     private final Set<String> free = new HashSet<>();
     private final Set<String> unreachable = new HashSet<>();
     private final List<String> tried = new ArrayList<>();
-    private final List<String> givenBack = new ArrayList<>();
+    private final List<String> released = new ArrayList<>();
     private final Intruder intruder = new Intruder(new Client());
 
     @Test
-    void locksThatAreHeldRefuseIt() {
+    void refusedAttemptsAreNoViolation() {
         intruder.tryLocks("held:", 10, 5);
 
         assertThat(intruder.violations().count()).isZero();
@@ -41,25 +41,25 @@ class IntruderTests {
     }
 
     @Test
-    void aGrantIsAViolationAndGivenBack() {
+    void aGrantIsAViolationAndIsReleased() {
         free.addAll(Set.of("held:1", "held:3"));
 
         intruder.tryLocks("held:", 4, 4);
 
         assertThat(intruder.violations().count()).isEqualTo(2);
         assertThat(intruder.violations().first()).isEqualTo("held:1 was granted while another client held it");
-        assertThat(givenBack).containsExactly("held:1", "held:3");
+        assertThat(released).containsExactly("held:1", "held:3");
     }
 
     @Test
-    void noAnswerIsNoRefusal() {
+    void anUnreachableStoreIsReportedAsAFailure() {
         unreachable.add("held:1");
 
         intruder.tryLocks("held:", 3, 3);
 
         assertThat(intruder.violations().count()).isZero();
-        assertThat(intruder.failures()).startsWith("1 failed, the first with").contains("no answer");
-        assertThat(tried).as("the others all the same").hasSize(3);
+        assertThat(intruder.failures()).startsWith("1 failed; first failure:").contains("no reply");
+        assertThat(tried).as("the remaining locks are still tried").hasSize(3);
     }
 
     private final class Client implements LockClient {
@@ -69,21 +69,21 @@ class IntruderTests {
             return new Mutex() {
                 @Override
                 public long acquire() {
-                    throw new AssertionError("would wait for ever");
+                    throw new AssertionError("would wait forever");
                 }
 
                 @Override
                 public boolean tryAcquire() {
                     tried.add(name);
                     if (unreachable.contains(name)) {
-                        throw new IllegalStateException("no answer");
+                        throw new IllegalStateException("no reply");
                     }
                     return free.contains(name);
                 }
 
                 @Override
                 public void release() {
-                    givenBack.add(name);
+                    released.add(name);
                 }
             };
         }

@@ -16,7 +16,7 @@ class LockLoadTests {
     private final LockLoad fourThreads = new LockLoad(Threads.platform(), 4, 3, 200_000);
 
     @Test
-    void aLockThatLocksHasNoViolations() {
+    void aCorrectLockHasNoViolations() {
         ReentrantLock lock = new ReentrantLock(true);
         AtomicLong tokens = new AtomicLong();
         Slice slice = fourThreads.onOneName(client(name -> new Counting(lock, tokens)), "any");
@@ -36,7 +36,7 @@ class LockLoadTests {
     }
 
     @Test
-    void tokensThatBeginAgainInTheNextTurnAreCaught() {
+    void tokensThatRestartInTheNextTurnAreCaught() {
         LockLoad oneThread = new LockLoad(Threads.platform(), 1, 2, 1_000_000);
         LockClient forgetful = client(name -> new Counting(new ReentrantLock(), new AtomicLong()));
 
@@ -70,7 +70,7 @@ class LockLoadTests {
                 "any");
 
         assertThat(slice.perSecond()).isZero();
-        assertThat(slice.remark()).contains("failed, the first with", "no lock today");
+        assertThat(slice.remark()).contains("failed; first failure:", "no lock today");
     }
 
     private static LockClient client(Function<String, Mutex> mutexes) {
@@ -85,7 +85,7 @@ class LockLoadTests {
         };
     }
 
-    /** Locks, with tokens from a counter. */
+    /** A correct lock with tokens from a counter. */
     private record Counting(ReentrantLock lock, AtomicLong tokens) implements Mutex {
 
         @Override
@@ -100,7 +100,7 @@ class LockLoadTests {
         }
     }
 
-    /** Lets all callers in at the same time. */
+    /** A broken lock that admits all callers concurrently. */
     private static final class Open implements Mutex {
 
         @Override

@@ -22,20 +22,20 @@ class SliceTests {
     }
 
     @Test
-    void slicesOfSeveralJvmsAreOne() {
+    void slicesOfSeveralJvmsAreMerged() {
         Slice together = Slice.together(
-                List.of(new Slice(2, List.of(4L, 2L), 1, ""), new Slice(2, List.of(8L), 2, "worker 3 was inside")));
+                List.of(new Slice(2, List.of(4L, 2L), 1, ""), new Slice(2, List.of(8L), 2, "worker 3 overlapped")));
 
-        assertThat(together).isEqualTo(new Slice(2, List.of(4L, 2L, 8L), 3, "worker 3 was inside"));
+        assertThat(together).isEqualTo(new Slice(2, List.of(4L, 2L, 8L), 3, "worker 3 overlapped"));
     }
 
     @Test
-    void aSliceComesThroughALineAsItWas() {
-        Slice slice = new Slice(1.5, List.of(4L, 2L), 1, "1 failed, the first with an error");
-        Slice silent = new Slice(1.5, List.of(4L), 0, "");
+    void aSliceSurvivesEncodingAndParsing() {
+        Slice slice = new Slice(1.5, List.of(4L, 2L), 1, "1 failed; first failure: an error");
+        Slice withoutRemark = new Slice(1.5, List.of(4L), 0, "");
 
         assertThat(Slice.fromLine(slice.toLine())).isEqualTo(slice);
-        assertThat(Slice.fromLine(silent.toLine())).isEqualTo(silent);
+        assertThat(Slice.fromLine(withoutRemark.toLine())).isEqualTo(withoutRemark);
     }
 
     private static Slice slice(Long... grants) {

@@ -19,7 +19,7 @@ class StatisticsTests {
     }
 
     @Test
-    void nothingHasNoStatistics() {
+    void emptyInputIsRejected() {
         assertThatIllegalArgumentException().isThrownBy(() -> Statistics.of(List.of()));
         assertThatIllegalArgumentException().isThrownBy(() -> Statistics.percentile(new double[0], 0.5));
     }

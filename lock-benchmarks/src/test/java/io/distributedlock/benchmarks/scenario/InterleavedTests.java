@@ -23,16 +23,16 @@ class InterleavedTests {
 
     @Test
     @Tag("timing")
-    void eachTurnBeginsWithAnotherOne() {
+    void theOrderRotatesEachTurn() {
         Interleaved.medians(List.of(call("a"), call("b"), call("c")), 2);
 
         assertThat(order).startsWith("a0", "b0", "c0", "b1", "c1", "a1", "c2", "a2", "b2", "a3");
-        assertThat(order.size() % 3).as("calls of a turn that was cut off").isZero();
+        assertThat(order.size() % 3).as("calls of an incomplete turn").isZero();
     }
 
     @Test
     @Tag("timing")
-    void aFewCallsThatTakeLongDoNotCount() {
+    void aFewSlowCallsDoNotAffectTheMedian() {
         LongConsumer sometimes = turn -> {
             if (turn % 4 == 0) {
                 busy(3);
@@ -45,8 +45,8 @@ class InterleavedTests {
     }
 
     @Test
-    void whatIsComparedIsOfTheSameRound() {
-        // The machine is half as fast in the last round, which hits both.
+    void ratiosAreComputedPerRound() {
+        // The machine is half as fast in the last round, which affects both.
         List<double[]> rounds = List.of(new double[] {10, 12}, new double[] {10, 15}, new double[] {20, 28});
 
         assertThat(Interleaved.ratio(rounds, 1, 0)).isEqualTo(new Statistics(1.4, 1.2, 1.5));

@@ -14,7 +14,7 @@ class OptionsTests {
     private final Properties properties = new Properties();
 
     @Test
-    void measuresAllUnlessTold() {
+    void measuresEverythingByDefault() {
         properties.setProperty("bench.scenarios", "");
 
         assertThat(Options.from(properties))
@@ -46,12 +46,12 @@ class OptionsTests {
     }
 
     @Test
-    void nonsenseIsRefused() {
+    void invalidValuesAreRejected() {
         properties.setProperty("bench.rounds", "0");
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Options.from(properties))
-                .withMessage("bench.rounds must be more than 0, but was 0");
+                .withMessage("bench.rounds must be greater than 0, but was 0");
 
         properties.setProperty("bench.rounds", "many");
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class CommandCountsTests {
 
     @Test
-    void scriptsCountByWhatTheyDoAndTalkAboutConnectionsDoesNot() {
+    void scriptCallsAndConnectionCommandsAreNotCounted() {
         String statistics = """
                 # Commandstats
                 cmdstat_evalsha:calls=10,usec=1,usec_per_call=0.1,rejected_calls=0,failed_calls=0

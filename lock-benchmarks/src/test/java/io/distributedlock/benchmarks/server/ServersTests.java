@@ -17,7 +17,7 @@ class ServersTests {
 
     @Tag("stores")
     @Test
-    void aNetworkTakesItsTimeInBothDirections() throws Exception {
+    void theRelayDelaysBothDirections() throws Exception {
         try (Servers servers = new Servers(DELAY)) {
             String address = servers.address(Store.REDIS);
             try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port(address))) {
@@ -36,7 +36,7 @@ class ServersTests {
     }
 
     @Test
-    void nothingIsLeftOfAStoreAndItsNetwork() throws Exception {
+    void closingFreesThePortOfTheRelay() throws Exception {
         String address;
         try (Servers servers = new Servers(Duration.ofNanos(1))) {
             address = servers.address(Store.ZOOKEEPER);

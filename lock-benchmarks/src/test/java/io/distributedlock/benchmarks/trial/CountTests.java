@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CountTests {
 
     private static final long SECOND = 1_000_000_000L;
-    private static final long STRUCK = 100 * SECOND;
+    private static final long FAULT_AT = 100 * SECOND;
 
     @TempDir
     Path directory;
@@ -34,11 +34,11 @@ class CountTests {
         ledger.enter(1);
         long read = ledger.number();
         long readBehindFence = ledger.fencedNumber();
-        Visit other = new Visit(STRUCK + 15 * SECOND, STRUCK + 15 * SECOND, false, add(2));
+        Visit other = new Visit(FAULT_AT + 15 * SECOND, FAULT_AT + 15 * SECOND, false, add(2));
         ledger.write(read + 1);
-        Visit holder = new Visit(STRUCK - SECOND, STRUCK + 22 * SECOND, true, ledger.write(readBehindFence + 1, 1));
+        Visit holder = new Visit(FAULT_AT - SECOND, FAULT_AT + 22 * SECOND, true, ledger.write(readBehindFence + 1, 1));
 
-        count.add(holder, other, ledger, STRUCK);
+        count.add(holder, other, ledger, FAULT_AT);
 
         Row row = count.row(Adapters.named("ours-redis"));
         assertThat(value(row, Metric.OVERLAPS)).isEqualTo(1);
@@ -50,11 +50,11 @@ class CountTests {
     }
 
     @Test
-    void whoWaitsForTheReleaseIsNoOverlapAndSaysNothingAboutTheLease() {
-        Visit holder = new Visit(STRUCK - SECOND, STRUCK + 22 * SECOND, false, add(1));
-        Visit other = new Visit(STRUCK + 23 * SECOND, STRUCK + 23 * SECOND, false, add(2));
+    void aGrantAfterTheReleaseIsNeitherAnOverlapNorATakeover() {
+        Visit holder = new Visit(FAULT_AT - SECOND, FAULT_AT + 22 * SECOND, false, add(1));
+        Visit other = new Visit(FAULT_AT + 23 * SECOND, FAULT_AT + 23 * SECOND, false, add(2));
 
-        count.add(holder, other, ledger, STRUCK);
+        count.add(holder, other, ledger, FAULT_AT);
 
         Row row = count.row(Adapters.named("ours-redis"));
         assertThat(row.metrics()).containsOnlyKeys(Metric.OVERLAPS, Metric.LOST_UPDATES, Metric.LOST_BEHIND_FENCE);
@@ -62,8 +62,8 @@ class CountTests {
     }
 
     @Test
-    void aLockThatStaysTakenIsSaid() {
-        count.add(new Visit(0, 0, false, false), new Visit(0, 0, false, false), ledger, STRUCK);
+    void aLockThatNeverBecomesFreeIsReported() {
+        count.add(new Visit(0, 0, false, false), new Visit(0, 0, false, false), ledger, FAULT_AT);
 
         assertThat(count.row(Adapters.named("redisson")).remark()).isEqualTo("1 locks did not become free");
     }
