@@ -51,7 +51,7 @@ final class PostgresBaseline implements LockClient {
             update.setString(2, name);
             update.setBoolean(3, !taken);
             if (update.executeUpdate() != 1) {
-                throw new IllegalStateException("The baseline does not wait, but " + name + " was changed concurrently");
+                throw new IllegalStateException("The baseline does not wait, but " + name + " changed concurrently");
             }
         }
     }
