@@ -11,38 +11,38 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Asks TLC about each model and each variant. The wrong variants must break: else the right ones prove nothing. */
+/** Runs TLC on each model and variant. The broken variants must fail, or the passing checks would prove nothing. */
 class ProtocolModelTests {
 
     private static final boolean NIGHTLY = "nightly".equals(System.getProperty("model"));
     private static final String ONLY = System.getProperty("model.only", "");
-    private static final int LONGEST_MINUTES = NIGHTLY ? 240 : 10;
+    private static final int TIMEOUT_MINUTES = NIGHTLY ? 240 : 10;
 
     private final Tlc tlc =
-            new Tlc(Path.of("").toAbsolutePath(), Path.of("target", "tlc").toAbsolutePath(), LONGEST_MINUTES);
+            new Tlc(Path.of("").toAbsolutePath(), Path.of("target", "tlc").toAbsolutePath(), TIMEOUT_MINUTES);
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("questions")
+    @MethodSource("checks")
     @Timeout(value = 5, unit = TimeUnit.HOURS)
-    void modelsAnswerAsExpected(Question question) throws IOException, InterruptedException {
-        Tlc.Answer answer = tlc.ask(question);
+    void eachCheckHasItsExpectedResult(Check check) throws IOException, InterruptedException {
+        Tlc.Result result = tlc.run(check);
         System.out.printf(
                 "%-12s  %-21s  %9d states %5d s  %s%n",
-                question.model(), answer.verdict(), answer.states(), answer.seconds(), question.about());
-        assertThat(answer.verdict()).as("%s; see %s", question, answer.output()).isEqualTo(question.expected());
+                check.model(), result.verdict(), result.states(), result.seconds(), check.about());
+        assertThat(result.verdict()).as("%s; see %s", check, result.output()).isEqualTo(check.expected());
     }
 
-    static Stream<Question> questions() {
-        Stream<List<Question>> lists = NIGHTLY
+    static Stream<Check> checks() {
+        Stream<List<Check>> lists = NIGHTLY
                 ? Stream.of(
-                        HandOffQuestions.all(),
-                        LocalHandOffQuestions.all(),
-                        QuorumQuestions.all(),
-                        HandOffQuestions.nightly(),
-                        LocalHandOffQuestions.nightly(),
-                        QuorumQuestions.nightly())
-                : Stream.of(HandOffQuestions.all(), LocalHandOffQuestions.all(), QuorumQuestions.all());
+                        HandOffChecks.all(),
+                        LocalHandOffChecks.all(),
+                        QuorumChecks.all(),
+                        HandOffChecks.nightly(),
+                        LocalHandOffChecks.nightly(),
+                        QuorumChecks.nightly())
+                : Stream.of(HandOffChecks.all(), LocalHandOffChecks.all(), QuorumChecks.all());
         return lists.flatMap(List::stream)
-                .filter(question -> question.toString().contains(ONLY));
+                .filter(check -> check.toString().contains(ONLY));
     }
 }

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tlc2.TLC;
 
-/** Runs the model checker, each time in a JVM of its own: it keeps its state in static fields. */
+/** Runs each check in a separate JVM, because TLC keeps its state in static fields. */
 final class Tlc {
 
     private static final Pattern BROKEN = Pattern.compile(
@@ -25,7 +25,7 @@ final class Tlc {
     private final Path workspace;
     private final long minutes;
 
-    /** @param minutes how long one answer may take */
+    /** @param minutes the timeout of one check */
     Tlc(Path models, Path workspace, long minutes) {
         this.models = models;
         this.workspace = workspace;
@@ -33,21 +33,21 @@ final class Tlc {
     }
 
     /** @param verdict "holds", "breaks" and the property, or how the checker itself failed */
-    record Answer(String verdict, long states, long seconds, Path output) {}
+    record Result(String verdict, long states, long seconds, Path output) {}
 
-    Answer ask(Question question) throws IOException, InterruptedException {
-        Path directory = workspace.resolve(question.model() + "-" + Integer.toHexString(question.hashCode()));
+    Result run(Check check) throws IOException, InterruptedException {
+        Path directory = workspace.resolve(check.model() + "-" + Integer.toHexString(check.hashCode()));
         delete(directory);
         Files.createDirectories(directory);
         Files.copy(
-                models.resolve(question.model() + ".tla"),
-                directory.resolve(question.model() + ".tla"),
+                models.resolve(check.model() + ".tla"),
+                directory.resolve(check.model() + ".tla"),
                 REPLACE_EXISTING);
-        Files.writeString(directory.resolve("question.cfg"), question.configuration());
-        Path output = directory.resolve("answer.txt");
+        Files.writeString(directory.resolve("check.cfg"), check.configuration());
+        Path output = directory.resolve("output.txt");
 
         long start = System.nanoTime();
-        Process process = new ProcessBuilder(command(question.model()))
+        Process process = new ProcessBuilder(command(check.model()))
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
@@ -59,10 +59,10 @@ final class Tlc {
             process.destroyForcibly().waitFor();
         }
         long seconds = NANOSECONDS.toSeconds(System.nanoTime() - start);
-        String said = Files.readString(output);
+        String log = Files.readString(output);
         delete(directory.resolve("states"));
-        String verdict = done ? verdict(said, question) : "took longer than " + minutes + " minutes";
-        return new Answer(verdict, states(said), seconds, output);
+        String verdict = done ? verdict(log, check) : "took longer than " + minutes + " minutes";
+        return new Result(verdict, states(log), seconds, output);
     }
 
     private static List<String> command(String model) {
@@ -80,31 +80,30 @@ final class Tlc {
                 TLC.class.getName(),
                 "-workers",
                 "2",
-                "-deadlock", // a state without a successor is not an error: all are done
+                "-deadlock", // a state without a successor is not an error: all clients have finished
                 "-metadir",
                 "states",
                 "-config",
-                "question.cfg",
+                "check.cfg",
                 model);
     }
 
-    private static String verdict(String said, Question question) {
-        Matcher broken = BROKEN.matcher(said);
+    private static String verdict(String log, Check check) {
+        Matcher broken = BROKEN.matcher(log);
         if (broken.find()) {
-            // Of what must happen some day TLC does not say which one failed; such questions ask for one, or expect
-            // none.
-            return "breaks " + (broken.group(1) != null ? broken.group(1) : nameOfTemporal(question));
+            // TLC does not name the violated liveness property. A check that expects a violation lists only one.
+            return "breaks " + (broken.group(1) != null ? broken.group(1) : nameOfTemporal(check));
         }
-        return said.contains("No error has been found") ? "holds" : "gave no verdict";
+        return log.contains("No error has been found") ? "holds" : "gave no verdict";
     }
 
-    private static String nameOfTemporal(Question question) {
-        return question.breaks() != null ? question.breaks() : "something that must happen some day";
+    private static String nameOfTemporal(Check check) {
+        return check.breaks() != null ? check.breaks() : "a liveness property";
     }
 
-    private static long states(String said) {
+    private static long states(String log) {
         long states = 0;
-        for (Matcher found = STATES.matcher(said.replace(",", "")); found.find(); ) {
+        for (Matcher found = STATES.matcher(log.replace(",", "")); found.find(); ) {
             states = Long.parseLong(found.group(1));
         }
         return states;

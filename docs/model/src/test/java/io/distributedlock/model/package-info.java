@@ -1,4 +1,4 @@
-/** Asks a model checker whether the protocols are right, and whether it would notice if they were not. */
+/** Model checks of the protocols, including broken variants which show that the checks detect bugs. */
 @NullMarked
 package io.distributedlock.model;
 

@@ -2,96 +2,96 @@ package io.distributedlock.model;
 
 import java.util.List;
 
-/** What is asked of LocalHandOff.tla. */
-final class LocalHandOffQuestions {
+/** The checks of LocalHandOff.tla. */
+final class LocalHandOffChecks {
 
-    private static final String[] SAFE = {"OneBeliever", "StoreAgrees", "InRange", "NotStuck", "BoundedBypass"};
+    private static final String[] SAFE = {"OneHolder", "StoreAgrees", "InRange", "NotStuck", "BoundedBypass"};
     private static final String[] STEPS = {"TokensGrow", "OnlyWaiters"};
 
-    private LocalHandOffQuestions() {}
+    private LocalHandOffChecks() {}
 
-    static List<Question> all() {
+    static List<Check> all() {
         return List.of(
-                built("two callers here, one elsewhere, an instance dies, a grant is late")
+                implemented("two local callers, one remote, an instance crashes, a grant is late")
                         .where("Crashes", 1)
                         .where("Overdue", 1)
                         .invariants(SAFE)
                         .properties(STEPS),
-                built("three callers here, one hand-off allowed")
-                        .where("Crowd", 3)
+                implemented("three local callers, one hand-off allowed")
+                        .where("FirstCallers", 3)
                         .where("Limit", 1)
                         .invariants(SAFE)
                         .properties(STEPS),
-                built("no caller waits for ever")
+                implemented("no caller waits forever")
                         .specification("FairSpec")
-                        .where("Crowd", 1)
+                        .where("FirstCallers", 1)
                         .where("Crashes", 1)
                         .where("Overdue", 1)
                         .properties("Served"),
-                built("no caller starves beside others that come again and again")
-                        .specification("CalmSpec")
+                implemented("no caller starves while others keep calling")
+                        .specification("FaultFreeSpec")
                         .where("Calls", 0)
                         .where("Limit", 1)
                         .properties("Served"),
-                built("without a limit, the callers of one instance starve the others")
-                        .specification("CalmSpec")
+                implemented("without a limit, the callers of one instance starve the others")
+                        .specification("FaultFreeSpec")
                         .variant("Turns", "unlimited")
                         .where("Calls", 0)
                         .where("Limit", 1)
                         .mustBreakProperty("Served"),
-                built("without a limit, the first at the store is passed over again and again")
+                implemented("without a limit, the first claim in the store is overtaken repeatedly")
                         .variant("Turns", "unlimited")
-                        .where("Crowd", 3)
+                        .where("FirstCallers", 3)
                         .where("Limit", 1)
                         .mustBreakInvariant("BoundedBypass"),
-                built("a lease that is over and handed on has two holders")
-                        .variant("HandOn", "over")
-                        .mustBreakInvariant("OneBeliever"),
-                built("a lease that is over and handed on has a token that is too old")
-                        .variant("HandOn", "over")
+                implemented("an expired lease that is handed off has two holders")
+                        .variant("Eligible", "expired")
+                        .mustBreakInvariant("OneHolder"),
+                implemented("an expired lease that is handed off has a stale token")
+                        .variant("Eligible", "expired")
                         .mustBreakProperty("TokensGrow"),
-                built("a fence cannot tell two holders with one token apart")
+                implemented("a fence cannot tell two holders with one token apart")
                         .variant("Number", "same")
                         .mustBreakProperty("TokensGrow"),
-                built("a lease that lives on after it was handed on has two holders")
+                implemented("a lease that stays valid after its hand-off has two holders")
                         .variant("End", "after")
-                        .mustBreakInvariant("OneBeliever"),
-                built("a lease given to a caller who has left is never released")
+                        .mustBreakInvariant("OneHolder"),
+                implemented("a lease given to a caller that has given up is never released")
                         .variant("To", "first")
                         .mustBreakProperty("OnlyWaiters"));
     }
 
-    static List<Question> nightly() {
+    static List<Check> nightly() {
         return List.of(
-                built("each caller calls twice")
+                implemented("each caller calls twice")
                         .where("Calls", 2)
                         .where("Limit", 1)
                         .invariants(SAFE)
                         .properties(STEPS),
-                built("three instances, an instance dies, a grant is late")
+                implemented("three instances, an instance crashes, a grant is late")
                         .where("Instances", 3)
                         .where("Crashes", 1)
                         .where("Overdue", 1)
                         .invariants(SAFE)
                         .properties(STEPS),
-                built("no caller waits for ever, two callers here")
+                implemented("no caller waits forever, two local callers")
                         .specification("FairSpec")
                         .where("Overdue", 1)
                         .properties("Served"));
     }
 
-    /** As it is built; two instances, callers who call once, and no instance dies. */
-    private static Question built(String about) {
-        return Question.about("LocalHandOff", about)
+    /** The implemented protocol, with two instances, one call per caller, and no crashes. */
+    private static Check implemented(String about) {
+        return Check.about("LocalHandOff", about)
                 .where("Instances", 2)
-                .where("Crowd", 2)
-                .where("Others", 1)
+                .where("FirstCallers", 2)
+                .where("OtherCallers", 1)
                 .where("Calls", 1)
                 .where("Range", 3)
                 .where("Limit", 2)
                 .where("Crashes", 0)
                 .where("Overdue", 0)
-                .variant("HandOn", "held")
+                .variant("Eligible", "held")
                 .variant("Number", "next")
                 .variant("End", "first")
                 .variant("To", "waiting")

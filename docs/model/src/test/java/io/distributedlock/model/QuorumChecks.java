@@ -2,51 +2,51 @@ package io.distributedlock.model;
 
 import java.util.List;
 
-/** What is asked of Quorum.tla. */
-final class QuorumQuestions {
+/** The checks of Quorum.tla. */
+final class QuorumChecks {
 
-    private QuorumQuestions() {}
+    private QuorumChecks() {}
 
-    static List<Question> all() {
+    static List<Check> all() {
         return List.of(
-                built("a node loses its data, clocks of clients differ")
+                implemented("a node loses its data, client clocks are skewed")
                         .invariants("OneHolder")
                         .properties("TokensGrow"),
-                built("a node that takes part at once after a restart grants a lock that is held")
+                implemented("a node that votes immediately after a restart grants a lock that is held")
                         .where("Pause", 0)
                         .mustBreakInvariant("OneHolder"),
-                built("a node whose clock is set after a restart grants a lock that is held")
+                implemented("a node whose clock is set after a restart grants a lock that is held")
                         .variant("Proof", "uptime")
                         .mustBreakInvariant("OneHolder"),
-                built("a lease that is counted from the replies has two holders")
+                implemented("a lease that is counted from the replies has two holders")
                         .variant("From", "reply")
                         .where("Restarts", 0)
                         .mustBreakInvariant("OneHolder"),
-                built("a token that may be far from the clock repeats after a restart")
+                implemented("a token that may be far from the clock repeats after a restart")
                         .where("Window", 2)
                         .mustBreakProperty("TokensGrow"),
-                built("nodes that count by themselves grant tokens out of order")
+                implemented("nodes that count independently grant tokens out of order")
                         .variant("Token", "counted")
                         .where("Restarts", 0)
                         .mustBreakProperty("TokensGrow"));
     }
 
-    static List<Question> nightly() {
+    static List<Check> nightly() {
         return List.of(
-                built("three clients")
+                implemented("three clients")
                         .where("Clients", "{a, b, c}")
                         .invariants("OneHolder")
                         .properties("TokensGrow"),
-                built("two nodes lose their data")
+                implemented("two nodes lose their data")
                         .where("Restarts", 2)
                         .where("End", 5)
                         .invariants("OneHolder")
                         .properties("TokensGrow"));
     }
 
-    /** As it is built: a node pauses for the longest lease, and for more than two windows. */
-    private static Question built(String about) {
-        return Question.about("Quorum", about)
+    /** The implemented protocol: a restarted node does not vote for the longest lease and more than two windows. */
+    private static Check implemented(String about) {
+        return Check.about("Quorum", about)
                 .where("Clients", "{a, b}")
                 .where("Nodes", "{k, l, m}")
                 .where("End", 4)

@@ -2,233 +2,233 @@ package io.distributedlock.model;
 
 import java.util.List;
 
-/** What is asked of HandOff.tla. */
-final class HandOffQuestions {
+/** The checks of HandOff.tla. */
+final class HandOffChecks {
 
-    private static final String[] SAFE = {"OneBeliever", "StoreAgrees", "NothingLeft", "NotStuck"};
+    private static final String[] SAFE = {"OneHolder", "StoreAgrees", "NothingLeft", "NotStuck"};
 
-    private HandOffQuestions() {}
+    private HandOffChecks() {}
 
-    static List<Question> all() {
+    static List<Check> all() {
         return List.of(
-                built("two clients, everything may go wrong once")
+                implemented("two clients, each fault at most once")
                         .where("Crashes", 1)
                         .where("Breaks", 1)
-                        .where("Deaf", 1)
+                        .where("InboxFaults", 1)
                         .where("Overdue", 1)
                         .invariants(SAFE)
                         .properties("TokensGrow")
                         .symmetric(),
-                built("claims one after the other, a command connection breaks")
+                implemented("consecutive claims, a command connection breaks")
                         .where("Claims", 2)
                         .where("Breaks", 1)
                         .invariants(SAFE)
                         .properties("TokensGrow")
                         .symmetric(),
-                built("three clients, an inbox breaks, a grant is late")
+                implemented("three clients, an inbox breaks, a grant is late")
                         .where("Clients", "{a, b, c}")
-                        .where("Deaf", 1)
+                        .where("InboxFaults", 1)
                         .where("Overdue", 1)
                         .invariants(SAFE)
                         .properties("TokensGrow")
                         .symmetric(),
-                built("no claim waits for ever, nothing stays in the store")
+                implemented("no claim waits forever, nothing stays in the store")
                         .specification("FairSpec")
                         .where("Crashes", 1)
-                        .where("Deaf", 1)
+                        .where("InboxFaults", 1)
                         .where("Overdue", 1)
-                        .properties("Served", "Forgotten"),
-                built("the server may not be asked who listens")
-                        .variant("Heard", "unknown")
+                        .properties("Served", "CleanedUp"),
+                implemented("the server cannot check for subscribers")
+                        .variant("Subscribers", "unknown")
                         .where("Crashes", 1)
-                        .where("Deaf", 1)
+                        .where("InboxFaults", 1)
                         .where("Overdue", 1)
                         .invariants(SAFE)
                         .properties("TokensGrow")
                         .symmetric(),
-                cluster("the lock moves, a process dies, an inbox breaks, a grant is late")
+                cluster("the lock migrates, a process crashes, an inbox breaks, a grant is late")
                         .where("Crashes", 1)
-                        .where("Deaf", 1)
+                        .where("InboxFaults", 1)
                         .where("Overdue", 1)
                         .where("Moves", 1)
                         .invariants(SAFE)
                         .properties("TokensGrow")
                         .symmetric(),
-                cluster("the lock moves, a command connection breaks")
+                cluster("the lock migrates, a command connection breaks")
                         .where("Breaks", 1)
                         .where("Overdue", 1)
                         .where("Moves", 1)
                         .invariants(SAFE)
                         .properties("TokensGrow")
                         .symmetric(),
-                cluster("no claim waits for ever, nothing stays in the store")
+                cluster("no claim waits forever, nothing stays in the store")
                         .specification("FairSpec")
                         .where("Crashes", 1)
                         .where("Overdue", 1)
                         .where("Moves", 1)
-                        .properties("Served", "Forgotten"),
-                cluster("messages alone suffice where none is lost")
+                        .properties("Served", "CleanedUp"),
+                cluster("notifications alone suffice if none is lost")
                         .specification("FairSpec")
-                        .variant("Look", "never")
-                        .properties("Served", "Forgotten"),
-                built("a waiter that looks takes a free lock itself: safe, but not fair")
-                        .variant("Look", "self")
+                        .variant("Poll", "never")
+                        .properties("Served", "CleanedUp"),
+                implemented("a polling waiter takes a free lock itself: safe, but not fair")
+                        .variant("Poll", "self")
                         .where("Crashes", 1)
-                        .where("Deaf", 1)
+                        .where("InboxFaults", 1)
                         .where("Overdue", 1)
                         .invariants(SAFE)
                         .properties("TokensGrow")
                         .symmetric(),
-                built("a lease counted from the arrival of its message has two holders")
-                        .variant("Believe", "arrival")
+                implemented("a lease counted from the arrival of its notification has two holders")
+                        .variant("Accept", "arrival")
                         .where("Clients", "{a, b, c}")
                         .where("Overdue", 1)
-                        .mustBreakInvariant("OneBeliever"),
-                built("a lease counted from the arrival of its message has a token that is too old")
-                        .variant("Believe", "arrival")
+                        .mustBreakInvariant("OneHolder"),
+                implemented("a lease counted from the arrival of its notification has a stale token")
+                        .variant("Accept", "arrival")
                         .where("Clients", "{a, b, c}")
                         .where("Overdue", 1)
                         .mustBreakProperty("TokensGrow"),
-                built("without asking again, a lost message leaves the lock lying")
-                        .variant("Look", "never")
-                        .where("Deaf", 1)
+                implemented("without polling, a lost notification leaves a free lock unassigned")
+                        .variant("Poll", "never")
+                        .where("InboxFaults", 1)
                         .mustBreakInvariant("NotStuck"),
-                built("without asking again, a waiter waits for ever")
+                implemented("without polling, a waiter waits forever")
                         .specification("FairSpec")
-                        .variant("Look", "never")
-                        .where("Deaf", 1)
+                        .variant("Poll", "never")
+                        .where("InboxFaults", 1)
                         .mustBreakProperty("Served"),
-                built("a grant undone after its message was heard at a replica")
-                        .variant("Heard", "undo")
+                implemented("a grant undone after its notification was delivered by a replica")
+                        .variant("Subscribers", "undo")
                         .where("Clients", "{a, b, c}")
-                        .where("Deaf", 1)
-                        .mustBreakInvariant("OneBeliever"),
-                built("without tombstones a late request brings back a claim that has ended")
+                        .where("InboxFaults", 1)
+                        .mustBreakInvariant("OneHolder"),
+                implemented("without tombstones a late request revives a claim that has ended")
                         .variant("Tombstone", "none")
                         .where("Claims", 2)
                         .mustBreakInvariant("NothingLeft"),
-                built("a release needs a tombstone too")
+                implemented("a release needs a tombstone too")
                         .variant("Tombstone", "withdrawn")
                         .where("Claims", 2)
                         .where("Breaks", 1)
                         .mustBreakInvariant("NothingLeft"),
-                built("a message given back takes the lock from the claim that has it by the answer")
+                implemented("releasing an unexpected notification's grant takes the lock from its holder")
                         .variant("Unknown", "return")
                         .mustBreakInvariant("StoreAgrees"),
                 cluster("a lease counted by the clocks of two servers has two holders")
-                        .variant("Believe", "bounded")
+                        .variant("Accept", "bounded")
                         .where("Clients", "{a, b, c}")
                         .where("Overdue", 1)
                         .where("Moves", 1)
-                        .mustBreakInvariant("OneBeliever")
+                        .mustBreakInvariant("OneHolder")
                         .symmetric(),
-                cluster("a message confirmed by its claim alone tells another token than the store has")
-                        .variant("Believe", "holder")
+                cluster("a notification verified only by its claim has a token that differs from the store's")
+                        .variant("Accept", "holder")
                         .where("Overdue", 1)
                         .mustBreakInvariant("StoreAgrees"),
-                cluster("a message confirmed by its claim alone has a token that is too old")
-                        .variant("Believe", "holder")
+                cluster("a notification verified only by its claim has a stale token")
+                        .variant("Accept", "holder")
                         .where("Clients", "{a, b, c}")
                         .where("Overdue", 1)
                         .mustBreakProperty("TokensGrow")
                         .symmetric(),
-                cluster("a message that is missed during a request leaves its waiter waiting")
+                cluster("a notification ignored during a request leaves its waiter stuck")
                         .specification("FairSpec")
-                        .variant("Believe", "missed")
-                        .variant("Look", "never")
+                        .variant("Accept", "missed")
+                        .variant("Poll", "never")
                         .mustBreakProperty("Served"),
-                cluster("without asking again, a grant to the dead leaves the lock lying")
-                        .variant("Look", "never")
+                cluster("without polling, a grant to a crashed client leaves a free lock unassigned")
+                        .variant("Poll", "never")
                         .where("Crashes", 1)
                         .mustBreakInvariant("NotStuck"));
     }
 
-    static List<Question> nightly() {
+    static List<Check> nightly() {
         return List.of(
-                built("three clients, everything may go wrong once")
+                implemented("three clients, each fault at most once")
                         .where("Clients", "{a, b, c}")
                         .where("Crashes", 1)
                         .where("Breaks", 1)
-                        .where("Deaf", 1)
+                        .where("InboxFaults", 1)
                         .where("Overdue", 1)
                         .invariants(SAFE)
                         .properties("TokensGrow")
                         .symmetric(),
-                built("claims one after the other, everything may go wrong once")
+                implemented("consecutive claims, each fault at most once")
                         .where("Claims", 2)
                         .where("Crashes", 1)
                         .where("Breaks", 1)
-                        .where("Deaf", 1)
+                        .where("InboxFaults", 1)
                         .where("Overdue", 1)
                         .invariants(SAFE)
                         .properties("TokensGrow")
                         .symmetric(),
-                built("no claim waits for ever, everything may go wrong once")
+                implemented("no claim waits forever, each fault at most once")
                         .specification("FairSpec")
                         .where("Crashes", 1)
                         .where("Breaks", 1)
-                        .where("Deaf", 1)
+                        .where("InboxFaults", 1)
                         .where("Overdue", 1)
-                        .properties("Served", "Forgotten"),
-                built("none of three waits for ever")
+                        .properties("Served", "CleanedUp"),
+                implemented("none of three clients waits forever")
                         .specification("FairSpec")
                         .where("Clients", "{a, b, c}")
                         .where("Overdue", 1)
-                        .properties("Served", "Forgotten"),
-                cluster("two clients, everything may go wrong once")
+                        .properties("Served", "CleanedUp"),
+                cluster("two clients, each fault at most once")
                         .where("Crashes", 1)
                         .where("Breaks", 1)
-                        .where("Deaf", 1)
+                        .where("InboxFaults", 1)
                         .where("Overdue", 1)
                         .where("Moves", 1)
                         .invariants(SAFE)
                         .properties("TokensGrow")
                         .symmetric(),
-                cluster("three clients, a grant is late, the lock moves")
+                cluster("three clients, a grant is late, the lock migrates")
                         .where("Clients", "{a, b, c}")
                         .where("Overdue", 1)
                         .where("Moves", 1)
                         .invariants(SAFE)
                         .properties("TokensGrow")
                         .symmetric(),
-                cluster("claims one after the other, everything may go wrong once")
+                cluster("consecutive claims, each fault at most once")
                         .where("Claims", 2)
                         .where("Crashes", 1)
                         .where("Breaks", 1)
-                        .where("Deaf", 1)
+                        .where("InboxFaults", 1)
                         .where("Overdue", 1)
                         .where("Moves", 1)
                         .invariants(SAFE)
                         .properties("TokensGrow")
                         .symmetric(),
-                cluster("no claim waits for ever, everything may go wrong once")
+                cluster("no claim waits forever, each fault at most once")
                         .specification("FairSpec")
                         .where("Crashes", 1)
                         .where("Breaks", 1)
-                        .where("Deaf", 1)
+                        .where("InboxFaults", 1)
                         .where("Overdue", 1)
                         .where("Moves", 1)
-                        .properties("Served", "Forgotten"));
+                        .properties("Served", "CleanedUp"));
     }
 
-    /** For Redis Cluster: a server does not know who listens, and a message is no grant. */
-    private static Question cluster(String about) {
-        return built("Cluster: " + about).variant("Heard", "unknown").variant("Believe", "answer");
+    /** Redis Cluster: a server cannot see subscribers, and a notification is not a grant. */
+    private static Check cluster(String about) {
+        return implemented("Cluster: " + about).variant("Subscribers", "unknown").variant("Accept", "reply");
     }
 
-    /** As it is built; two clients with one claim each, and nothing goes wrong. */
-    private static Question built(String about) {
-        return Question.about("HandOff", about)
+    /** The implemented protocol, with two clients, one claim each, and no faults. */
+    private static Check implemented(String about) {
+        return Check.about("HandOff", about)
                 .where("Clients", "{a, b}")
                 .where("Claims", 1)
                 .where("Crashes", 0)
                 .where("Breaks", 0)
-                .where("Deaf", 0)
+                .where("InboxFaults", 0)
                 .where("Overdue", 0)
                 .where("Moves", 0)
-                .variant("Believe", "bounded")
-                .variant("Look", "head")
-                .variant("Heard", "ask")
+                .variant("Accept", "bounded")
+                .variant("Poll", "head")
+                .variant("Subscribers", "check")
                 .variant("Tombstone", "always")
                 .variant("Unknown", "ignore");
     }
