@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
  * A unit of locked work that is not bound to a thread: it may start, wait and finish on different threads. Created by
  * {@link LockManager#startCall}.
  *
- * <p>A thread works for a call from {@link #enter} until it closes the returned scope. Outside that scope, the thread
+ * <p>A thread is bound to a call from {@link #enter} until it closes the returned scope. Outside that scope, the thread
  * does not see the call's leases.
  */
 public interface LockCall {
@@ -23,8 +23,8 @@ public interface LockCall {
 
     /**
      * Binds the calling thread to this call: {@link LockManager#current(String)} finds its leases, and acquiring one of
-     * its locks re-enters. Locks that the thread acquires meanwhile are its own: other threads that work for the same
-     * call wait for them.
+     * its locks re-enters. Locks that the thread acquires meanwhile belong to that thread alone: other threads of the
+     * same call have to wait for them.
      *
      * @return a scope to close on the same thread, in reverse order of entry
      * @throws IllegalStateException if the locks are not granted yet

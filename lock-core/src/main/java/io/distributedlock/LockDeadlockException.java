@@ -1,8 +1,8 @@
 package io.distributedlock;
 
 /**
- * Thrown to break a deadlock: this call and others were waiting for each other's locks. The call that began to wait
- * last is aborted, and the others continue. No work was run under this lock.
+ * Thrown to break a deadlock: this call and others were waiting for each other's locks. The call that started waiting
+ * most recently is aborted, and the others continue. No work was run under this lock.
  *
  * <p>To avoid deadlocks, acquire locks in the same order everywhere, or together with {@link LockManager#acquireAll}.
  */

@@ -7,8 +7,8 @@ public enum ReleaseOutcome {
     RELEASED,
 
     /**
-     * The lock is released later, because an outer handle is open or {@code minHoldTime} has not elapsed, or its
-     * release was just sent.
+     * The lock is not known to be free yet: an outer handle is still open, the {@code minHoldTime} has not elapsed, or
+     * the release was sent without waiting for the reply.
      */
     DEFERRED,
 

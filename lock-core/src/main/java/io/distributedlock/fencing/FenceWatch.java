@@ -54,7 +54,7 @@ public final class FenceWatch implements AutoCloseable {
     /**
      * Called by fences when a lease has entered.
      *
-     * @param lease the lease, by any of its handles
+     * @param lease any handle of the lease
      */
     public static void entered(Lease lease) {
         count(lease, 1);
@@ -63,7 +63,7 @@ public final class FenceWatch implements AutoCloseable {
     /**
      * Called by fences when a rollback to a savepoint has undone the entry of a lease, and the transaction continues.
      *
-     * @param lease the lease, by any of its handles
+     * @param lease any handle of the lease
      */
     public static void undone(Lease lease) {
         count(lease, -1);
@@ -72,7 +72,7 @@ public final class FenceWatch implements AutoCloseable {
     /**
      * Called by fences when the transaction in which a lease has entered was rolled back.
      *
-     * @param lease the lease, by any of its handles
+     * @param lease any handle of the lease
      */
     public static void rolledBack(Lease lease) {
         Key key = Key.of(lease);

@@ -6,7 +6,7 @@ import java.time.Duration;
 
 /**
  * One attempt to acquire a lock. The same claim may be sent more than once, for example after a lost reply: the store
- * recognises it by its holder and returns the same grant.
+ * recognizes it by its holder and returns the same grant.
  *
  * @param name the lock, without namespace
  * @param holder a random id, never used for another claim

@@ -32,9 +32,9 @@ import org.springframework.core.annotation.AliasFor;
  * <p><b>Names</b> are strings with SpEL in <code>#{…}</code> and placeholders in <code>${…}</code>. SpEL sees the
  * parameters ({@code #id}, or {@code #p0} by position), the method and the bean ({@code #root.method},
  * {@code #root.target}), and other beans ({@code @tenants}). An expression can return a string, number, boolean, enum,
- * UUID, or an object whose class declares {@code toString}. Equal values have the same name: {@code 7}, {@code 7L} and
- * a Kotlin value class of it are one lock. The call throws {@link IllegalArgumentException} for null, a blank string,
- * an empty collection, and types whose string form is ambiguous.
+ * UUID, or an object whose class declares {@code toString}. Equal values give the same name: {@code 7}, {@code 7L} and
+ * a Kotlin value class that wraps 7 are one lock. The call throws {@link IllegalArgumentException} for null, a blank
+ * string, an empty collection, and types whose string form is ambiguous.
  *
  * <p><b>Multiple locks.</b> If the annotation is repeated, has several names, or an expression returns a collection,
  * the call acquires all of these locks or none, in the order of their names.
@@ -88,8 +88,8 @@ public @interface DistributedLock {
 
     /**
      * How many calls may run concurrently across all instances, as in a semaphore. Implies {@link LockMode#SHARED}. If
-     * annotations with the same lock name differ, each call compares the number of all other holders with its own
-     * limit.
+     * annotations with the same lock name have different limits, each call compares the number of all other holders
+     * with its own limit.
      *
      * @return the number of permits; 0 = no limit for a shared lock, and one call for an exclusive one
      */

@@ -22,7 +22,7 @@ final class LockProxyRegistrar implements ImportBeanDefinitionRegistrar {
     public void registerBeanDefinitions(AnnotationMetadata importing, BeanDefinitionRegistry registry) {
         boolean ours = !registry.containsBeanDefinition(AopConfigUtils.AUTO_PROXY_CREATOR_BEAN_NAME);
         AopConfigUtils.registerAutoProxyCreatorIfNecessary(registry);
-        // As Spring Boot does. A creator that exists already keeps its settings.
+        // Applies the same default as Spring Boot. An existing creator keeps its settings.
         if (ours && environment.getProperty("spring.aop.proxy-target-class", Boolean.class, true)) {
             AopConfigUtils.forceAutoProxyCreatorToUseClassProxying(registry);
         }

@@ -50,7 +50,7 @@ public final class LockSpanHandler implements TracingObservationHandler<LockObse
     @Override
     public void onStart(LockObservationContext context) {
         context.put(Start.class, Start.now());
-        getTracingContext(context); // Spring Boot's handler for metrics needs one
+        getTracingContext(context); // creates it, as Spring Boot's metrics handler requires
     }
 
     /** Does nothing: the error is added when the span is created. */

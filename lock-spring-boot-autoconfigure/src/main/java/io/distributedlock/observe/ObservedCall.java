@@ -14,7 +14,7 @@ import io.micrometer.tracing.TraceContext;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The observations of one call. Its events come on several threads. */
+/** The observations of one call. Its events arrive on different threads. */
 final class ObservedCall implements LockListener {
 
     private static final String LOST = "lost";

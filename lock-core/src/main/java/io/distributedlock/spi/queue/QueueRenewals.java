@@ -20,7 +20,7 @@ final class QueueRenewals {
 
     private static final int BATCH_SIZE = 200;
 
-    /** How long successful renewals wait for the rest of their request. The engine soon retries the rest. */
+    /** How long successful renewals wait for the others of the same request, which the engine then retries. */
     private static final Duration RENEWED_WITHIN = Duration.ofSeconds(1);
 
     private final QueueBackend backend;
@@ -88,7 +88,7 @@ final class QueueRenewals {
             return true;
         }
 
-        /** The other leases of the batch wait for the reply. */
+        /** Kept short, because the other leases of the batch wait for the reply. */
         @Override
         public Duration lockedTimeout() {
             return Duration.ofMillis(100);

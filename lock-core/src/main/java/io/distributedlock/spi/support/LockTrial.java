@@ -80,7 +80,7 @@ public record LockTrial(Duration roundTrip, Optional<LockGrant> grant) {
                 .thenCompose(grant -> backend.acquire(second))
                 .thenCompose(grant -> {
                     CompletableFuture<Optional<LockGrant>> waiting = backend.acquire(next);
-                    return backend.inspect(name) // its reply comes when the claim is in the queue
+                    return backend.inspect(name) // replies once the claim is queued
                             .thenCompose(queued -> backend.release(first, Duration.ZERO))
                             .thenCompose(had -> backend.release(second, Duration.ZERO))
                             .thenCompose(had -> backend.release(next, Duration.ZERO))

@@ -1,4 +1,7 @@
-/** Shared by all backends and integrations: daemon threads, timers, callbacks, causes of failed futures, forwarding. */
+/**
+ * Utilities for backends and integrations: daemon threads, timers, callbacks, retries, error messages and a base class
+ * for decorators.
+ */
 @NullMarked
 package io.distributedlock.spi.support;
 
