@@ -19,7 +19,7 @@ final class ClaimFuture<T> extends CompletableFuture<T> {
 
     private final Runnable withdrawal;
 
-    /** Claim and application race to complete it, and the first one decides. */
+    /** The claim and the application race to complete this future; the first one wins. */
     private final AtomicBoolean settled;
 
     /** @param withdrawal ends the claim; runs at most once, and before callbacks of the application */

@@ -5,8 +5,8 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 /**
  * A reading of both the monotonic clock and the wall clock. The monotonic clock may stop while the host is suspended,
- * and the wall clock may be adjusted. Elapsed time is the larger of the two differences, so in doubt a lease ends too
- * early, never too late. The wall clock has millisecond resolution, which alone can end a lease 1 or 2 ms early.
+ * and the wall clock may be adjusted. Elapsed time is the larger of the two differences, so a lease may end too early,
+ * but never too late. The wall clock has millisecond resolution, which alone can end a lease 1 or 2 ms early.
  *
  * @param nanos a {@link System#nanoTime()} reading
  * @param wallMillis a {@link System#currentTimeMillis()} reading

@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and writes the notes of holders. A note that is left in a transaction is written after the commit. */
+/** Reads and writes the notes of holders. A note that is set in a transaction is written after the commit. */
 final class Notes {
 
     private final HeldLeases leases;
     private final BlockingStoreCalls store;
 
-    /** Orders notes by when they were left, which need not be the order of their commits. */
+    /** Orders notes by when they were set, which need not be the order of their commits. */
     private final AtomicLong sequence = new AtomicLong();
 
     private volatile @Nullable NoteTransactions transactions;
@@ -62,7 +62,7 @@ final class Notes {
     void write(LeaseHandle handle, String text, long number) {
         ActiveLease lease = handle.lease();
         if (!store.leaveNote(lease.name(), lease.token(), text)) {
-            leases.lose(lease, LossReason.NOT_HELD); // a later holder has read or left a note
+            leases.lose(lease, LossReason.NOT_HELD); // a later holder has read or written the note
             throw lease.lostException();
         }
         lease.noteWritten(number);

@@ -33,7 +33,7 @@ final class WaitingCalls {
             if (before >= limit) {
                 throw Failures.tooManyWaiting(name, limit);
             }
-            // At most half of what is left, so that one call with many locks does not keep all others out.
+            // At most half of the remaining capacity, so that a call with many locks cannot starve the others.
             int admitted = Math.max(1, Math.min(locks, (limit - before) / 2));
             if (waiting.compareAndSet(before, before + admitted)) {
                 return admitted;

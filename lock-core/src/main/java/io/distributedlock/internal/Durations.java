@@ -30,7 +30,7 @@ public final class Durations {
                 : nanos % 1_000 == 0 ? nanos / 1_000 + "us" : nanos + "ns";
     }
 
-    /** Formats a measured time: cut to milliseconds, and to seconds from ten seconds on. */
+    /** Formats a measured time: truncated to milliseconds, or to seconds if it is at least ten seconds. */
     public static String approximately(Duration duration) {
         return format(
                 duration.abs().toSeconds() >= 10

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  */
 public final class GroupRelease {
 
-    /** How many requests one call has in flight. */
+    /** The maximum number of requests that one call has in flight. */
     public static final int AT_ONCE = 256;
 
     /** A lease that can send its release without waiting for the reply yet. */
@@ -57,7 +57,7 @@ public final class GroupRelease {
         if (end == 0) {
             return batch;
         }
-        // A batch that is complete already did not wait for the store, so there is nothing to pace the next one by.
+        // A batch that is already complete did not wait for the store, so it cannot throttle the next one.
         boolean isPaced = !batch.isDone();
         return batch.handle((done, failure) ->
                         failure == null && sent.stream().noneMatch(reply -> reply.join() == ReleaseOutcome.UNKNOWN))

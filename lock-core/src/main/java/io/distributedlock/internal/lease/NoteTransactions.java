@@ -4,8 +4,7 @@ import io.distributedlock.Lease;
 import java.util.List;
 
 /**
- * The application's transactions, as far as notes need them: a note written in a transaction is deferred until the
- * commit.
+ * Connects notes to the application's transactions: a note written in a transaction is deferred until the commit.
  */
 public interface NoteTransactions {
 
@@ -32,7 +31,7 @@ public interface NoteTransactions {
      */
     List<Participant> participants();
 
-    /** The note of one lock in one transaction. Exactly one of the three methods that end it is called. */
+    /** The note of one lock in one transaction. Exactly one of the three completion methods is called. */
     interface Participant {
 
         /**

@@ -6,7 +6,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.io.support.SpringFactoriesLoader;
 
 /**
- * Reads Spring Boot's connection details, whose types and properties have other names in 3.5 than in 4. Each method
+ * Reads Spring Boot's connection details, whose types and properties are named differently in 3.5 and 4. Each method
  * needs only the classes of its own store.
  */
 public interface BootConnections {
