@@ -18,7 +18,7 @@ record DefaultLeaseGroup(List<LeaseHandle> handles) implements LeaseGroup {
     }
 
     /** Releases the acquired part of a failed group, in reverse order and without waiting for a transaction. */
-    static void giveBack(List<LeaseHandle> taken) {
+    static void releaseUnused(List<LeaseHandle> taken) {
         taken.forEach(LeaseHandle::waiveMinHoldTime);
         release(taken);
     }

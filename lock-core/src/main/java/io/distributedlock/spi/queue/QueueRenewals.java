@@ -21,7 +21,7 @@ final class QueueRenewals {
     private static final int BATCH_SIZE = 200;
 
     /** How long successful renewals wait for the others of the same request, which the engine then retries. */
-    private static final Duration RENEWED_WITHIN = Duration.ofSeconds(1);
+    private static final Duration BATCH_TIMEOUT = Duration.ofSeconds(1);
 
     private final QueueBackend backend;
 
@@ -53,11 +53,11 @@ final class QueueRenewals {
             }
         }));
         first.thenRun(() -> {
-            Alarm late = backend.alarms().set(RENEWED_WITHIN.toNanos(), () -> replies.complete(null));
+            Alarm late = backend.alarms().set(BATCH_TIMEOUT.toNanos(), () -> replies.complete(null));
             replies.thenRun(late::cancel);
         });
         Renewal unknown =
-                new Renewal.Unknown(new TimeoutException("No reply within " + Durations.format(RENEWED_WITHIN)));
+                new Renewal.Unknown(new TimeoutException("No reply within " + Durations.format(BATCH_TIMEOUT)));
         return replies.thenApply(
                 all -> renewals.stream().map(renewal -> renewal.getNow(unknown)).toList());
     }

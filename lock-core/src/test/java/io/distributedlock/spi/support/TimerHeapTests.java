@@ -59,9 +59,9 @@ class TimerHeapTests {
     void heirTakesThePlaceOfAnEntry() {
         Entry ended = put(START);
         put(START + 1);
-        Entry heir = new Entry();
-        schedule.replace(ended, heir);
-        assertThat(schedule.first()).isSameAs(heir);
+        Entry successor = new Entry();
+        schedule.replace(ended, successor);
+        assertThat(schedule.first()).isSameAs(successor);
         assertThat(schedule.firstTime()).isEqualTo(START);
         assertThat(schedule.contains(ended)).isFalse();
         assertThat(schedule.size()).isEqualTo(2);
@@ -69,9 +69,9 @@ class TimerHeapTests {
 
     @Test
     void heirOfARemovedEntryHasNoPlace() {
-        Entry heir = new Entry();
-        schedule.replace(new Entry(), heir);
-        assertThat(schedule.contains(heir)).isFalse();
+        Entry successor = new Entry();
+        schedule.replace(new Entry(), successor);
+        assertThat(schedule.contains(successor)).isFalse();
     }
 
     @Test
