@@ -128,7 +128,7 @@ final class Failures {
     static IllegalArgumentException extension(String name, Duration time) {
         boolean tooLong = time.compareTo(Duration.ZERO) > 0;
         return new IllegalArgumentException(
-                "The time to extend lock '%s' by must be more than zero and at most %s, but was %s; %s"
+                "Cannot extend lock '%s': the time must be positive and at most %s, but was %s; %s"
                         .formatted(
                                 name,
                                 Durations.format(LockRequest.MAX_DURATION),

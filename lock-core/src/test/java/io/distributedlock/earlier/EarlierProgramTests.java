@@ -77,7 +77,7 @@ class EarlierProgramTests {
             assertThat(engine.held()).isEmpty();
             assertThat(log.list)
                     .extracting(ILoggingEvent::getFormattedMessage)
-                    .anyMatch(line -> line.startsWith("an earlier store does not keep a lock after its end"));
+                    .anyMatch(line -> line.startsWith("an earlier store does not support minHoldTime"));
         } finally {
             logger.detachAppender(log);
         }

@@ -120,7 +120,7 @@ class ExtensionTests extends EngineFixture {
                 assertThatThrownBy(() -> lease.extend(none))
                         .isInstanceOf(IllegalArgumentException.class)
                         .hasMessage(
-                                "The time to extend lock 'order:42' by must be more than zero and at most 365d, but was "
+                                "Cannot extend lock 'order:42': the time must be positive and at most 365d, but was "
                                         + none.toSeconds() + "s; to release the lock, close the lease");
             }
             assertThatThrownBy(() -> lease.extend(ofDays(366)))

@@ -44,7 +44,9 @@ final class LockUnavailableException extends ResponseStatusException {
         if (failure instanceof LockBackendException) {
             log.warn("Replied with 503: {}", failure.getMessage());
             return new LockUnavailableException(
-                    HttpStatus.SERVICE_UNAVAILABLE, "This cannot be locked at the moment. Try again later.", failure);
+                    HttpStatus.SERVICE_UNAVAILABLE,
+                    "The resource cannot be locked at the moment. Try again later.",
+                    failure);
         }
         return null;
     }

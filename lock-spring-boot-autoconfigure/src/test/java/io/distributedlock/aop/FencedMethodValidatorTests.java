@@ -111,10 +111,10 @@ class FencedMethodValidatorTests {
                         TRANSACTIONS,
                         WithoutTransaction.class,
                         "enters the fence in a transaction, and the method has none"),
-                Arguments.of(TRANSACTIONS, Supports.class, "and this propagation begins none"),
-                Arguments.of(TRANSACTIONS, Mandatory.class, "and this propagation begins none"),
-                Arguments.of(TRANSACTIONS, NotSupported.class, "and this propagation begins none"),
-                Arguments.of(TRANSACTIONS, Never.class, "and this propagation begins none"),
+                Arguments.of(TRANSACTIONS, Supports.class, "this propagation does not begin one"),
+                Arguments.of(TRANSACTIONS, Mandatory.class, "this propagation does not begin one"),
+                Arguments.of(TRANSACTIONS, NotSupported.class, "this propagation does not begin one"),
+                Arguments.of(TRANSACTIONS, Never.class, "this propagation does not begin one"),
                 Arguments.of(
                         Locking.application(), Correct.class, "this application context has no transaction manager"),
                 Arguments.of(

@@ -64,7 +64,7 @@ class MongoDbLockAutoConfigurationTests {
         locks.run(context -> assertThat(context)
                 .getFailure()
                 .hasStackTraceContaining(
-                        "lock.backend=mongodb needs a MongoDB, but the application has no MongoClient"));
+                        "lock.backend=mongodb needs a MongoClient, but the application has none"));
     }
 
     @ParameterizedTest

@@ -61,7 +61,7 @@ final class LockCandidates {
                         e);
             }
             // A class whose methods use missing types can be a bean, but Spring can never proxy it.
-            log.debug("Did not look for locks on {}", userClass, e);
+            log.debug("Could not scan {} for lock annotations", userClass, e);
             return Set.of();
         }
         return candidates;
@@ -73,7 +73,7 @@ final class LockCandidates {
         try {
             metadata = classes.getMetadataReader(type).getAnnotationMetadata();
         } catch (IOException e) {
-            log.debug("Did not look for locks on {}", type, e);
+            log.debug("Could not scan {} for lock annotations", type, e);
             return false;
         }
         return LOCKS.stream().anyMatch(lock -> metadata.isAnnotated(lock) || metadata.hasAnnotatedMethods(lock))

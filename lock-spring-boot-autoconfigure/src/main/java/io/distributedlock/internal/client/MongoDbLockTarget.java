@@ -64,7 +64,7 @@ public record MongoDbLockTarget(MongoClient client, String database, String sett
                     DECLARE_A_CLIENT);
         }
         throw new InvalidLockConfigurationException(
-                "lock.backend=mongodb needs a MongoDB, but the application has no MongoClient",
+                "lock.backend=mongodb needs a MongoClient, but the application has none",
                 "Let Spring Boot create it from %s, or define one with @LockClient".formatted(uriKey));
     }
 
