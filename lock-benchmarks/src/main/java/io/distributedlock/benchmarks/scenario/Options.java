@@ -28,7 +28,7 @@ public record Options(
         return new Options(
                 list(properties, "bench.scenarios"),
                 list(properties, "bench.adapters"),
-                (int) number(properties, "bench.rounds", 5),
+                wholeNumber(properties, "bench.rounds", 5),
                 number(properties, "bench.seconds", 0.8),
                 duration(properties, "bench.network"),
                 output.isEmpty() ? OUTPUT : Path.of(output));
@@ -60,6 +60,14 @@ public record Options(
             throw new IllegalArgumentException(key + " must be a duration such as 200us, but was '" + text + "'", e);
         }
         throw new IllegalArgumentException(key + " must not be negative, but was " + text);
+    }
+
+    private static int wholeNumber(Properties properties, String key, int defaultValue) {
+        double value = number(properties, key, defaultValue);
+        if (value != (int) value) {
+            throw new IllegalArgumentException(key + " must be a whole number, but was " + value);
+        }
+        return (int) value;
     }
 
     private static double number(Properties properties, String key, double defaultValue) {

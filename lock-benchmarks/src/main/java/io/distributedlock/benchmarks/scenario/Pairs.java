@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
-import java.util.function.Supplier;
+
 import java.util.stream.IntStream;
 
 /**
@@ -75,8 +75,7 @@ record Pairs(String name, Store store) implements Scenario {
                         Metric.P50_MICROS,
                         Statistics.of(rounds.stream().map(round -> round[which]).toList()));
                 metrics.put(Metric.RATIO, Interleaved.ratio(rounds, 0, which));
-                count(counts, bench, adapters.get(i), clients.get(i), metrics);
-                rows.add(new Row(adapters.get(i).name(), metrics, 0, ""));
+                rows.add(withCosts(counts, bench.options(), adapters.get(i), clients.get(i), metrics));
             }
             return rows;
         }
@@ -97,24 +96,28 @@ record Pairs(String name, Store store) implements Scenario {
         };
     }
 
-    private static void count(
-            ServerCounts counts, Bench bench, Adapter adapter, LockClient client, Map<Metric, Statistics> metrics) {
-        double seconds = bench.options().seconds();
-        LockLoad alone = new LockLoad(Threads.platform(), 1, seconds, 0);
+    /** Adds the cost per pair to the metrics. The row also reports the violations and failures of these runs. */
+    static Row withCosts(
+            ServerCounts counts, Options options, Adapter adapter, LockClient client, Map<Metric, Statistics> metrics) {
+        LockLoad alone = new LockLoad(Threads.platform(), 1, options.seconds(), 0);
+        List<Slice> slices = new ArrayList<>();
         Map<Metric, List<Double>> costs = new EnumMap<>(Metric.class);
-        for (int round = 0; round < bench.options().rounds(); round++) {
-            perPair(() -> totals(counts), () -> alone.onOneName(client, "alone"))
-                    .forEach((metric, cost) -> costs.computeIfAbsent(metric, first -> new ArrayList<>())
-                            .add(cost));
+        for (int round = 0; round < options.rounds(); round++) {
+            Map<Metric, Double> before = totals(counts);
+            Slice slice = alone.onOneName(client, "alone");
+            totals(counts).forEach((metric, total) -> costs.computeIfAbsent(metric, first -> new ArrayList<>())
+                    .add(perPair(total - before.getOrDefault(metric, 0.0), slice)));
+            slices.add(slice);
         }
         if (adapter.has(Adapter.Trait.WAITS)) {
-            LockLoad contended = new LockLoad(Threads.platform(), Contended.THREADS, seconds, 0);
-            perPair(
-                            () -> Map.of(Metric.STATEMENTS_CONTENDED, (double) counts.now()),
-                            () -> contended.onOneName(client, "contended"))
-                    .forEach((metric, cost) -> costs.put(metric, List.of(cost)));
+            long before = counts.now();
+            Slice slice = new LockLoad(Threads.platform(), Contended.THREADS, options.seconds(), 0).onOneName(client, "contended");
+            costs.put(Metric.STATEMENTS_CONTENDED, List.of(perPair((double) (counts.now() - before), slice)));
+            slices.add(slice);
         }
         costs.forEach((metric, all) -> metrics.put(metric, Statistics.of(all)));
+        Slice all = Slice.together(slices);
+        return new Row(adapter.name(), metrics, all.violations(), all.remark());
     }
 
     private static Map<Metric, Double> totals(ServerCounts counts) {
@@ -128,11 +131,7 @@ record Pairs(String name, Store store) implements Scenario {
         return totals;
     }
 
-    private static Map<Metric, Double> perPair(Supplier<Map<Metric, Double>> totals, Supplier<Slice> load) {
-        Map<Metric, Double> before = totals.get();
-        long pairs = load.get().grants().stream().mapToLong(Long::longValue).sum();
-        Map<Metric, Double> costs = new EnumMap<>(totals.get());
-        costs.replaceAll((metric, total) -> (total - before.getOrDefault(metric, 0.0)) / pairs);
-        return costs;
+    private static double perPair(double cost, Slice slice) {
+        return cost / slice.grants().stream().mapToLong(Long::longValue).sum();
     }
 }

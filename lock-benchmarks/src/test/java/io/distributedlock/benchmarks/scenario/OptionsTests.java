@@ -59,6 +59,12 @@ class OptionsTests {
                 .isThrownBy(() -> Options.from(properties))
                 .withMessage("bench.rounds must be a number, but was 'many'");
 
+        properties.setProperty("bench.rounds", "0.5");
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Options.from(properties))
+                .withMessage("bench.rounds must be a whole number, but was 0.5");
+
         properties.setProperty("bench.rounds", "");
         properties.setProperty("bench.network", "far");
 
