@@ -34,7 +34,7 @@ public final class Occupancy {
     private static final int LAST_TOKEN_OF_WRITER = 40;
     private static final int LAST_BUILD = 48;
 
-    /** A token for each reader. */
+    /** The start of the readers' tokens, one slot per reader. */
     private static final int TOKENS_OF_READERS = 56;
 
     private static final int SIZE = TOKENS_OF_READERS + 100 * Long.BYTES;
@@ -46,7 +46,7 @@ public final class Occupancy {
 
     private final ByteBuffer memory;
 
-    /** Guarded by the mutex, too. */
+    /** Guarded by the mutex, like the shared memory. */
     private int handOvers;
 
     private Occupancy(ByteBuffer memory) {
@@ -62,7 +62,7 @@ public final class Occupancy {
      * Returns the occupancy shared by all processes that use the same file.
      *
      * @param file the file to map; created if it does not exist
-     * @throws IOException if it cannot be mapped
+     * @throws IOException if the file cannot be mapped
      */
     public static Occupancy in(Path file) throws IOException {
         try (FileChannel channel =
@@ -71,7 +71,7 @@ public final class Occupancy {
         }
     }
 
-    /** Returns how many turns were taken before this one, by all callers. */
+    /** Starts a turn, and returns how many turns all callers have started before it. */
     public long takeTurn() {
         return (long) LONGS.getAndAdd(memory, TURNS, 1L);
     }
@@ -172,7 +172,7 @@ public final class Occupancy {
         LONGS.set(memory, index, value);
     }
 
-    @SuppressWarnings("ThreadPriorityCheck") // threads of several processes meet here: no monitor serves them all
+    @SuppressWarnings("ThreadPriorityCheck") // a monitor cannot span processes
     private void lock() {
         while (!LONGS.compareAndSet(memory, MUTEX, 0L, 1L)) {
             Thread.yield();

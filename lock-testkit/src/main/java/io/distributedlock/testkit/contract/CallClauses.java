@@ -27,21 +27,21 @@ abstract class CallClauses extends ManagerClauses {
     @DisplayName("holds its lock on every thread that runs its work, and on no other")
     void holdsItsLockWhereverItWorks() throws Exception {
         LockCall call = one.startCall(List.of(both.request()));
-        Lease lease = both.answer(call.granted()).leases().get(0);
+        Lease lease = both.resultOf(call.granted()).leases().get(0);
 
-        long reentered = both.answer(both.elsewhere(() -> {
+        long reentered = both.resultOf(both.onAnotherThread(() -> {
             try (LockCall.Scope scope = call.enter();
                     Lease inner = one.acquire(both.atOnce())) {
                 return inner.fencingToken();
             }
         }));
-        boolean elsewhere =
-                both.answer(both.elsewhere(() -> one.tryAcquire(both.atOnce()).isPresent()));
+        boolean elsewhere = both.resultOf(
+                both.onAnotherThread(() -> one.tryAcquire(both.atOnce()).isPresent()));
 
         assertThat(reentered).isEqualTo(lease.fencingToken());
         assertThat(elsewhere).isFalse();
-        assertThat(both.answer(lease.releaseAsync().toCompletableFuture())).isEqualTo(ReleaseOutcome.RELEASED);
-        both.nothingIsLeft();
+        assertThat(both.resultOf(lease.releaseAsync().toCompletableFuture())).isEqualTo(ReleaseOutcome.RELEASED);
+        both.assertNothingIsLeft();
     }
 
     @Test
@@ -55,7 +55,7 @@ abstract class CallClauses extends ManagerClauses {
 
         before.close();
 
-        Lease lease = both.answer(waiting).leases().get(0);
+        Lease lease = both.resultOf(waiting).leases().get(0);
         assertThat(lease.fencingToken()).isGreaterThan(before.fencingToken());
         lease.close();
     }
@@ -73,7 +73,7 @@ abstract class CallClauses extends ManagerClauses {
         assertThat(waiting.cancel(true)).isTrue();
 
         lease.close();
-        both.nothingIsLeft();
+        both.assertNothingIsLeft();
     }
 
     @Test
@@ -88,6 +88,6 @@ abstract class CallClauses extends ManagerClauses {
                 .hasCauseInstanceOf(LockNotAcquiredException.class);
 
         lease.close();
-        both.nothingIsLeft();
+        both.assertNothingIsLeft();
     }
 }

@@ -31,7 +31,7 @@ abstract class CallerClauses extends ManagerClauses {
     void isInterrupted() throws Exception {
         Lease lease = two.acquire(both.request());
         CompletableFuture<Thread> caller = new CompletableFuture<>();
-        CompletableFuture<Boolean> flagKept = both.elsewhere(() -> {
+        CompletableFuture<Boolean> flagKept = both.onAnotherThread(() -> {
             caller.complete(Thread.currentThread());
             assertThatThrownBy(() -> one.acquire(both.request().waitTime(Duration.ofDays(1))))
                     .isInstanceOf(LockInterruptedException.class)
@@ -40,11 +40,11 @@ abstract class CallerClauses extends ManagerClauses {
         });
         both.awaitWaiter();
 
-        both.answer(caller).interrupt();
+        both.resultOf(caller).interrupt();
 
-        assertThat(both.answer(flagKept)).isTrue();
+        assertThat(both.resultOf(flagKept)).isTrue();
         lease.close();
-        both.nothingIsLeft();
+        both.assertNothingIsLeft();
     }
 
     @Test
@@ -63,24 +63,24 @@ abstract class CallerClauses extends ManagerClauses {
                         waitTime.toNanos(),
                         waitTime.plus(both.fixture.timeout()).toNanos());
         lease.close();
-        both.nothingIsLeft();
+        both.assertNothingIsLeft();
     }
 
     @Test
     @DisplayName("has its own wait time, independent of other callers on the same instance")
     void hasItsOwnWaitTime() throws Exception {
         Lease lease = two.acquire(both.request());
-        CompletableFuture<Lease> patient =
-                both.elsewhere(() -> one.acquire(both.request().waitTime(Duration.ofDays(1))));
+        CompletableFuture<Lease> longWait =
+                both.onAnotherThread(() -> one.acquire(both.request().waitTime(Duration.ofDays(1))));
         both.awaitWaiter();
-        CompletableFuture<Boolean> hasty = both.elsewhere(() ->
+        CompletableFuture<Boolean> shortWait = both.onAnotherThread(() ->
                 one.tryAcquire(both.request().waitTime(Duration.ofSeconds(1))).isPresent());
 
-        assertThat(both.answer(hasty)).isFalse();
-        assertThat(patient).isNotDone();
+        assertThat(both.resultOf(shortWait)).isFalse();
+        assertThat(longWait).isNotDone();
         lease.close();
 
-        assertThat(both.answer(patient).isHeld()).isTrue();
+        assertThat(both.resultOf(longWait).isHeld()).isTrue();
     }
 
     @Test
@@ -89,7 +89,7 @@ abstract class CallerClauses extends ManagerClauses {
         Lease lease = two.acquire(both.request());
 
         assertThat(one.tryAcquire(both.request())).isEmpty();
-        assertThat(both.answer(both.elsewhere(() -> two.tryAcquire(both.request()))))
+        assertThat(both.resultOf(both.onAnotherThread(() -> two.tryAcquire(both.request()))))
                 .as("another thread of the holder's instance")
                 .isEmpty();
         assertThat(lease.isHeld()).isTrue();
@@ -105,16 +105,16 @@ abstract class CallerClauses extends ManagerClauses {
         assertThat(waiting.cancel(true)).isTrue();
 
         lease.close();
-        both.nothingIsLeft();
+        both.assertNothingIsLeft();
     }
 
     @Test
     @DisplayName("and sets a timeout on its future, or on a dependent one, leaves nothing behind")
-    void setsATimeOut() {
+    void setsATimeout() {
         Lease lease = two.acquire(both.request());
-        LockRequest patient = both.request().waitTime(Duration.ofDays(1));
-        CompletableFuture<Long> token = one.acquireAsync(patient).thenApply(Lease::fencingToken);
-        CompletableFuture<LeaseGroup> group = one.startCall(List.of(patient)).granted();
+        LockRequest longWait = both.request().waitTime(Duration.ofDays(1));
+        CompletableFuture<Long> token = one.acquireAsync(longWait).thenApply(Lease::fencingToken);
+        CompletableFuture<LeaseGroup> group = one.startCall(List.of(longWait)).granted();
         both.awaitWaiter();
 
         assertThat(token.orTimeout(1, TimeUnit.MILLISECONDS))
@@ -125,7 +125,7 @@ abstract class CallerClauses extends ManagerClauses {
 
         both.eventually(() -> assertThat(one.inspect(name).waiters()).isEmpty());
         lease.close();
-        both.nothingIsLeft();
+        both.assertNothingIsLeft();
     }
 
     @Test
@@ -138,9 +138,9 @@ abstract class CallerClauses extends ManagerClauses {
                 }))
                 .toArray(CompletableFuture[]::new);
 
-        both.answer(CompletableFuture.allOf(callers));
+        both.resultOf(CompletableFuture.allOf(callers));
 
-        both.nothingIsLeft();
+        both.assertNothingIsLeft();
     }
 
     @Test
@@ -150,7 +150,7 @@ abstract class CallerClauses extends ManagerClauses {
         List<CompletableFuture<Boolean>> callers = new ArrayList<>();
         for (int i = 0; i < 12; i++) {
             LockEngine engine = i % 2 == 0 ? one : two;
-            callers.add(both.elsewhere(() -> {
+            callers.add(both.onAnotherThread(() -> {
                 for (int turn = 0; turn < 5; turn++) {
                     turns.take(engine);
                 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Threads of two clients contend for a lock. They do not renew, and a grant that was handed over is valid for only a
  * second or two. A stalled thread may therefore find its grant expired, which is not the store's fault.
  */
-@SuppressWarnings("ThreadPriorityCheck") // a holder yields, so that a second one would get its chance
+@SuppressWarnings("ThreadPriorityCheck") // gives a second holder, if there is one, a chance to run
 final class Contention {
 
     private static final int THREADS = 8;
@@ -50,7 +50,7 @@ final class Contention {
         assertThat(history.size()).isEqualTo(scene.fixture.criticalSections());
     }
 
-    /** @param permits the limit for readers; 0 = no limit */
+    /** Runs readers and writers, with at most {@code permits} concurrent readers; 0 = no limit. */
     void ofReadersAndWriters(int permits) {
         Occupancy occupancy = Occupancy.ofThisProcess();
         run(
@@ -70,11 +70,11 @@ final class Contention {
                     .mapToObj(i -> i % 2 == 0 ? scene.fixture.one() : scene.fixture.two())
                     .map(client -> CompletableFuture.runAsync(() -> work(client, claimOfTurn, section), threads))
                     .toArray(CompletableFuture[]::new);
-            scene.answer(
+            scene.resultOf(
                     CompletableFuture.allOf(workers), scene.fixture.patience().multipliedBy(12));
         } finally {
             threads.shutdownNow();
-            // Also after a timeout: a violation is the more important failure.
+            // Runs after a timeout too, because a violation is the more important failure.
             check(verify);
             report();
         }
@@ -82,8 +82,8 @@ final class Contention {
 
     private void work(LockBackend client, IntFunction<LockClaim> claimOfTurn, Consumer<LockGrant> section) {
         for (int turn = turnsLeft.getAndDecrement(); turn > 0; turn = turnsLeft.getAndDecrement()) {
-            LockClaim claim = scene.patient(claimOfTurn.apply(turn));
-            LockGrant grant = scene.answer(scene.send(client, claim), scene.longLease())
+            LockClaim claim = scene.withLongWait(claimOfTurn.apply(turn));
+            LockGrant grant = scene.resultOf(scene.send(client, claim), scene.longLease())
                     .orElseThrow(() -> new AssertionError("Not granted within " + claim.waitTime()));
             check(() -> section.accept(grant));
             if (Scene.hasExpired(grant)) {

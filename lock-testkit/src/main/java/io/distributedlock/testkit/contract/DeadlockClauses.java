@@ -25,7 +25,7 @@ abstract class DeadlockClauses extends ManagerClauses {
 
     @Test
     @DisplayName("are resolved: one fails, and the other proceeds")
-    void endForOneOfThem() throws Exception {
+    void failOneOfTheCalls() throws Exception {
         assumeTrue(both.fixture.hasFairQueue(), "this store does not show who waits");
         for (int round = 0; round < ROUNDS; round++) {
             CyclicBarrier bothHoldOne = new CyclicBarrier(2);
@@ -33,7 +33,7 @@ abstract class DeadlockClauses extends ManagerClauses {
             CompletableFuture<Boolean> first = takeBoth(one, 1, 2, bothHoldOne);
             CompletableFuture<Boolean> second = takeBoth(two, 2, 1, bothHoldOne);
 
-            assertThat(both.answer(first)).as("round %d", round).isNotEqualTo(both.answer(second));
+            assertThat(both.resultOf(first)).as("round %d", round).isNotEqualTo(both.resultOf(second));
         }
     }
 
@@ -41,7 +41,7 @@ abstract class DeadlockClauses extends ManagerClauses {
     private CompletableFuture<Boolean> takeBoth(LockEngine engine, int outer, int inner, CyclicBarrier bothHoldOne) {
         Duration longerThanTheTest = Duration.ofHours(1);
         LockRequest next = both.request(inner).waitTime(longerThanTheTest);
-        return both.elsewhere(() -> {
+        return both.onAnotherThread(() -> {
             try (Lease first = engine.acquire(both.request(outer))) {
                 bothHoldOne.await(both.fixture.timeout().toNanos(), TimeUnit.NANOSECONDS);
                 try (Lease second = engine.acquire(next)) {

@@ -18,8 +18,8 @@ abstract class ExclusionClauses extends Clauses {
     void excludes() {
         LockGrant grant = scene.grant(one, scene.claim());
 
-        assertThat(scene.ask(one, scene.claim())).isEmpty();
-        assertThat(scene.ask(two, scene.claim())).isEmpty();
+        assertThat(scene.tryAcquire(one, scene.claim())).isEmpty();
+        assertThat(scene.tryAcquire(two, scene.claim())).isEmpty();
 
         assertThat(scene.holderOf(name)).contains(grant.claim().holder());
     }

@@ -21,7 +21,7 @@ abstract class ForceReleaseClauses extends Clauses {
     void takesTheLock() {
         LockGrant grant = scene.grant(one, scene.claim());
 
-        long token = scene.answer(two.forceRelease(name));
+        long token = scene.resultOf(two.forceRelease(name));
 
         assertThat(token).isGreaterThan(grant.token() + grant.tokens() - 1);
         assertThat(scene.renew(one, grant)).isEqualTo(new Renewal.NotHeld());
@@ -33,11 +33,11 @@ abstract class ForceReleaseClauses extends Clauses {
     @DisplayName("grants the lock to the next waiter, with a token greater than the returned one")
     void movesTheQueue() {
         scene.grant(one, scene.claim());
-        CompletableFuture<Optional<LockGrant>> waiting = scene.queue(two, scene.patient());
+        CompletableFuture<Optional<LockGrant>> waiting = scene.queue(two, scene.waitingClaim());
 
-        long token = scene.answer(one.forceRelease(name));
+        long token = scene.resultOf(one.forceRelease(name));
 
-        assertThat(scene.answer(waiting).orElseThrow().token()).isGreaterThan(token);
+        assertThat(scene.resultOf(waiting).orElseThrow().token()).isGreaterThan(token);
     }
 
     @Test
@@ -46,7 +46,7 @@ abstract class ForceReleaseClauses extends Clauses {
         LockGrant grant = scene.grant(one, scene.claim());
         scene.release(one, grant.claim());
 
-        long token = scene.answer(two.forceRelease(name));
+        long token = scene.resultOf(two.forceRelease(name));
 
         assertThat(token).isGreaterThan(grant.token());
         assertThat(scene.grant(one, scene.claim()).token()).isGreaterThan(token);

@@ -31,7 +31,7 @@ abstract class GrantClauses extends ManagerClauses {
     private void takeTurns(Turns turns, int count) throws Exception {
         AtomicInteger left = new AtomicInteger(count);
         List<CompletableFuture<Boolean>> callers = IntStream.range(0, THREADS)
-                .mapToObj(i -> both.elsewhere(() -> {
+                .mapToObj(i -> both.onAnotherThread(() -> {
                     while (left.getAndDecrement() > 0) {
                         turns.take(i % 2 == 0 ? one : two);
                     }

@@ -32,7 +32,7 @@ abstract class HandOffClauses extends ManagerClauses {
         for (CompletableFuture<Lease> next : waiting) {
             assertThat(next).isNotDone();
             before.release();
-            Lease after = both.answer(next);
+            Lease after = both.resultOf(next);
 
             assertThat(after.fencingToken()).isGreaterThan(before.fencingToken());
             assertThat(before.isHeld()).isFalse();
@@ -42,7 +42,7 @@ abstract class HandOffClauses extends ManagerClauses {
             before = after;
         }
         before.release();
-        both.nothingIsLeft();
+        both.assertNothingIsLeft();
     }
 
     @Test
@@ -50,15 +50,15 @@ abstract class HandOffClauses extends ManagerClauses {
     void letsOthersHaveTheirTurn() throws Exception {
         AtomicBoolean enough = new AtomicBoolean();
         Turns turns = new Turns(both);
-        List<CompletableFuture<Boolean>> crowd = IntStream.range(0, 8)
-                .mapToObj(i -> both.elsewhere(() -> {
+        List<CompletableFuture<Boolean>> localCallers = IntStream.range(0, 8)
+                .mapToObj(i -> both.onAnotherThread(() -> {
                     while (!enough.get()) {
                         turns.take(one);
                     }
                     return true;
                 }))
                 .toList();
-        CompletableFuture<Boolean> other = both.elsewhere(() -> {
+        CompletableFuture<Boolean> other = both.onAnotherThread(() -> {
             try {
                 for (int turn = 0; turn < 20; turn++) {
                     turns.take(two);
@@ -69,7 +69,7 @@ abstract class HandOffClauses extends ManagerClauses {
             }
         });
 
-        turns.verifyAfter(Stream.concat(Stream.of(other), crowd.stream()).toList());
+        turns.verifyAfter(Stream.concat(Stream.of(other), localCallers.stream()).toList());
         assertThat(turns.count()).isGreaterThan(20);
     }
 
@@ -77,31 +77,29 @@ abstract class HandOffClauses extends ManagerClauses {
     @Test
     @DisplayName("never passes on a lost grant: the waiter gets a new one when the lock is free again")
     void isNotOfALostGrant() throws Exception {
-        Duration patient = both.fixture.patience().multipliedBy(4);
-        try (LockEngine handingOn = both.handingOn()) {
-            Lease first = handingOn
-                    .acquireAsync(
+        Duration longWait = both.fixture.patience().multipliedBy(4);
+        try (LockEngine engine = both.withLongHandOffs()) {
+            Lease first = engine.acquireAsync(
                             both.request().leaseTime(both.fixture.shortLease().multipliedBy(4)))
                     .join();
-            CompletableFuture<Lease> elsewhere = two.acquireAsync(both.request().waitTime(patient));
+            CompletableFuture<Lease> remote = two.acquireAsync(both.request().waitTime(longWait));
             both.awaitWaiter();
-            CompletableFuture<Lease> here =
-                    handingOn.acquireAsync(both.request().waitTime(patient));
+            CompletableFuture<Lease> local = engine.acquireAsync(both.request().waitTime(longWait));
 
             both.fixture.expire(name);
-            Lease between = both.answer(elsewhere);
+            Lease between = both.resultOf(remote);
             both.eventually(() -> assertThat(first.isHeld()).isFalse());
             assertThat(first.release()).isEqualTo(ReleaseOutcome.ALREADY_LOST);
 
-            assertThat(here).isNotDone();
+            assertThat(local).isNotDone();
             assertThat(both.fixture.holderOf(name)).contains(between.holder());
             assertThat(between.fencingToken()).isGreaterThanOrEqualTo(both.firstTokenAfter(first));
             between.release();
-            Lease after = both.answer(here);
+            Lease after = both.resultOf(local);
             assertThat(after.fencingToken()).isGreaterThanOrEqualTo(both.firstTokenAfter(between));
             assertThat(both.fixture.holderOf(name)).contains(after.holder());
             after.release();
         }
-        both.nothingIsLeft();
+        both.assertNothingIsLeft();
     }
 }

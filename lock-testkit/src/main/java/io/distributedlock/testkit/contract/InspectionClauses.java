@@ -20,7 +20,7 @@ abstract class InspectionClauses extends Clauses {
     @Test
     @DisplayName("shows no holder and no waiter for a free lock")
     void showsAFreeLock() {
-        LockInfo info = scene.answer(one.inspect(name));
+        LockInfo info = scene.resultOf(one.inspect(name));
 
         assertThat(info.name()).isEqualTo(name);
         assertThat(info.holders()).isEmpty();
@@ -32,7 +32,7 @@ abstract class InspectionClauses extends Clauses {
     void showsTheHolder() {
         LockGrant grant = scene.grant(one, scene.claim());
 
-        LockInfo info = scene.answer(two.inspect(name));
+        LockInfo info = scene.resultOf(two.inspect(name));
 
         assertThat(info.name()).isEqualTo(name);
         assertThat(info.holders()).singleElement().satisfies(holder -> {
@@ -48,16 +48,16 @@ abstract class InspectionClauses extends Clauses {
     void showsWaiters() {
         assumeFairQueue();
         scene.grant(one, scene.claim());
-        assertThat(scene.queue(one, scene.patient())).isNotDone();
-        assertThat(scene.queue(two, scene.patient())).isNotDone();
+        assertThat(scene.queue(one, scene.waitingClaim())).isNotDone();
+        assertThat(scene.queue(two, scene.waitingClaim())).isNotDone();
 
-        assertThat(scene.answer(one.inspect(name)).waiters()).hasSize(2);
+        assertThat(scene.resultOf(one.inspect(name)).waiters()).hasSize(2);
     }
 
     @Test
     @DisplayName("of the store itself reports its latency")
     void checks() {
-        BackendStatus status = scene.answer(one.check());
+        BackendStatus status = scene.resultOf(one.check());
 
         assertThat(status.roundTrip()).isGreaterThanOrEqualTo(Duration.ZERO);
         assertThat(one.description()).isNotBlank();

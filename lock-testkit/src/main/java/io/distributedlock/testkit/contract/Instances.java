@@ -22,7 +22,7 @@ import org.awaitility.core.ThrowingRunnable;
 /** Two application instances that share a store, and threads to run calls on them. */
 final class Instances implements AutoCloseable {
 
-    /** The default, which is also the size of each token range minus one. */
+    /** The engine's default. Each token range has one token more than this. */
     private static final int LOCAL_HAND_OFFS = 64;
 
     final BackendFixture fixture;
@@ -33,26 +33,26 @@ final class Instances implements AutoCloseable {
 
     Instances(BackendFixture fixture) {
         this.fixture = fixture;
-        this.one = describe("one", fixture.one()).build();
-        this.two = describe("two", fixture.two()).build();
+        this.one = builder("one", fixture.one()).build();
+        this.two = builder("two", fixture.two()).build();
     }
 
     /** Another engine on the first client, with a lock-delay. The test must close it. */
-    LockEngine delaying(Duration lockDelay) {
-        return describe("delaying", fixture.one()).lockDelay(lockDelay).build();
+    LockEngine withLockDelay(Duration lockDelay) {
+        return builder("delaying", fixture.one()).lockDelay(lockDelay).build();
     }
 
-    /** Like {@link #delaying}, but local hand-offs may continue for longer than any test lasts. */
-    LockEngine handingOn() {
-        return describe("handing on", fixture.one())
+    /** Another engine on the first client, whose local hand-offs may outlast any test. The test must close it. */
+    LockEngine withLongHandOffs() {
+        return builder("handing on", fixture.one())
                 .localHandOffs(LOCAL_HAND_OFFS)
                 .localHandOffTime(fixture.patience().multipliedBy(6))
                 .build();
     }
 
-    /** Like {@link #delaying}, but renews often, so that it detects a loss quickly. */
+    /** Another engine on the first client, which renews often and detects a loss quickly. The test must close it. */
     LockEngine withShortLeases() {
-        return describe("with short leases", fixture.one())
+        return builder("with short leases", fixture.one())
                 .leaseTime(fixture.shortLease())
                 .build();
     }
@@ -62,7 +62,7 @@ final class Instances implements AutoCloseable {
         return lease.fencingToken() + LOCAL_HAND_OFFS + 1;
     }
 
-    private LockEngineBuilder describe(String instance, LockBackend backend) {
+    private LockEngineBuilder builder(String instance, LockBackend backend) {
         return LockEngine.builder(backend)
                 .application("contract")
                 .instance(instance)
@@ -88,20 +88,20 @@ final class Instances implements AutoCloseable {
         return request().leaseTime(fixture.shortLease());
     }
 
-    <T> CompletableFuture<T> elsewhere(Callable<T> work) {
-        CompletableFuture<T> answer = new CompletableFuture<>();
+    <T> CompletableFuture<T> onAnotherThread(Callable<T> work) {
+        CompletableFuture<T> result = new CompletableFuture<>();
         threads.execute(() -> {
             try {
-                answer.complete(work.call());
+                result.complete(work.call());
             } catch (Throwable e) {
-                answer.completeExceptionally(e);
+                result.completeExceptionally(e);
             }
         });
-        return answer;
+        return result;
     }
 
     /** Waits for the result of another thread, or throws its exception. */
-    <T> T answer(CompletableFuture<T> future) throws Exception {
+    <T> T resultOf(CompletableFuture<T> future) throws Exception {
         try {
             return future.get(fixture.patience().multipliedBy(12).toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
@@ -115,8 +115,8 @@ final class Instances implements AutoCloseable {
     }
 
     /** Waits in real time, because leases expire by the store's clock, which a test cannot advance. */
-    void lets(Duration pass) {
-        await().pollDelay(pass).atMost(pass.plus(fixture.timeout())).until(() -> true);
+    void letPass(Duration time) {
+        await().pollDelay(time).atMost(time.plus(fixture.timeout())).until(() -> true);
     }
 
     void eventually(ThrowingRunnable assertion) {
@@ -130,11 +130,11 @@ final class Instances implements AutoCloseable {
         if (fixture.hasFairQueue()) {
             eventually(() -> assertThat(one.inspect(name).waiters()).isNotEmpty());
         } else {
-            lets(Duration.ofMillis(200));
+            letPass(Duration.ofMillis(200));
         }
     }
 
-    void nothingIsLeft() {
+    void assertNothingIsLeft() {
         eventually(() ->
                 assertThat(Scene.leftovers(fixture)).as("left in the store").isEmpty());
     }
@@ -146,7 +146,7 @@ final class Instances implements AutoCloseable {
             one.close();
             two.close();
             threads.shutdownNow();
-            nothingIsLeft();
+            assertNothingIsLeft();
         }
     }
 }

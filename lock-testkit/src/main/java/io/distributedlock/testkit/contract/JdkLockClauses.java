@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@SuppressWarnings("LockNotBeforeTry") // what a test leaves locked is given back with its instance
+@SuppressWarnings("LockNotBeforeTry") // shutting the instance down releases what a test leaves locked
 abstract class JdkLockClauses extends ManagerClauses {
 
     JdkLockClauses(Supplier<Instances> instances) {
@@ -41,11 +41,11 @@ abstract class JdkLockClauses extends ManagerClauses {
 
     @Test
     @DisplayName("keeps a waiting thread's queue position when the thread is interrupted")
-    void keepsItsPlace() throws Exception {
+    void keepsItsQueuePosition() throws Exception {
         assumeTrue(both.fixture.hasFairQueue(), "this store has no queue");
         Lease before = two.acquire(both.request());
         CompletableFuture<Thread> caller = new CompletableFuture<>();
-        CompletableFuture<Long> interrupted = both.elsewhere(() -> {
+        CompletableFuture<Long> interrupted = both.onAnotherThread(() -> {
             caller.complete(Thread.currentThread());
             Lock lock = one.asLock(name);
             lock.lock();
@@ -58,10 +58,10 @@ abstract class JdkLockClauses extends ManagerClauses {
         CompletableFuture<Lease> behind = two.acquireAsync(both.request().waitTime(Duration.ofDays(1)));
         both.eventually(() -> assertThat(one.inspect(name).waiters()).hasSize(2));
 
-        both.answer(caller).interrupt();
-        both.eventually(() -> assertThat(both.answer(caller).isInterrupted()).isFalse()); // it has noticed
+        both.resultOf(caller).interrupt();
+        both.eventually(() -> assertThat(both.resultOf(caller).isInterrupted()).isFalse()); // interrupt consumed
         before.close();
 
-        assertThat(both.answer(behind).fencingToken()).isGreaterThan(both.answer(interrupted));
+        assertThat(both.resultOf(behind).fencingToken()).isGreaterThan(both.resultOf(interrupted));
     }
 }

@@ -23,10 +23,10 @@ abstract class LaterVersionClauses extends Clauses {
         Optional<AutoCloseable> foreign = scene.fixture.holdAsLaterVersion(name);
         assumeTrue(foreign.isPresent(), "this fixture cannot write past the backend");
         try (AutoCloseable holder = foreign.get()) {
-            assertThat(scene.ask(one, scene.claim())).isEmpty();
-            assertThat(scene.ask(one, scene.shared())).isEmpty();
-            assertThat(scene.ask(two, scene.shared(3))).isEmpty();
-            assertThat(scene.answer(two.inspect(name)).holders()).hasSize(1);
+            assertThat(scene.tryAcquire(one, scene.claim())).isEmpty();
+            assertThat(scene.tryAcquire(one, scene.shared())).isEmpty();
+            assertThat(scene.tryAcquire(two, scene.shared(3))).isEmpty();
+            assertThat(scene.resultOf(two.inspect(name)).holders()).hasSize(1);
         }
     }
 
@@ -35,7 +35,7 @@ abstract class LaterVersionClauses extends Clauses {
     void leavesTheLock() throws Exception {
         Optional<AutoCloseable> foreign = scene.fixture.holdAsLaterVersion(name);
         assumeTrue(foreign.isPresent(), "this fixture cannot write past the backend");
-        LockClaim waiter = scene.patient(scene.shared());
+        LockClaim waiter = scene.withLongWait(scene.shared());
         CompletableFuture<?> waiting;
         try (AutoCloseable holder = foreign.get()) {
             waiting = scene.queue(one, waiter);

@@ -76,7 +76,7 @@ abstract class LeaderClauses extends ManagerClauses {
 
     @Test
     @DisplayName("is replaced when the store has lost its lock")
-    void isFollowed() throws Exception {
+    void isReplacedAfterALoss() throws Exception {
         first.start();
         both.eventually(() -> assertThat(first.isLeader(name)).isTrue());
         second.start();

@@ -100,7 +100,7 @@ abstract class LeaseClauses extends ManagerClauses {
             assertThat(group.leases()).extracting(Lease::name).containsExactly(name + "-1", name + "-2");
             assertThat(group.isHeld()).isTrue();
         }
-        both.nothingIsLeft();
+        both.assertNothingIsLeft();
     }
 
     @Test
@@ -109,7 +109,7 @@ abstract class LeaseClauses extends ManagerClauses {
         int threads = 8;
         int names = both.fixture.manyNames() / threads;
         List<CompletableFuture<Boolean>> workers = IntStream.range(0, threads)
-                .mapToObj(thread -> both.elsewhere(() -> {
+                .mapToObj(thread -> both.onAnotherThread(() -> {
                     for (int i = 0; i < names; i++) {
                         one.acquire(LockRequest.of(name + "-" + thread + "-" + i))
                                 .close();
@@ -118,16 +118,16 @@ abstract class LeaseClauses extends ManagerClauses {
                 }))
                 .toList();
         for (CompletableFuture<Boolean> worker : workers) {
-            assertThat(both.answer(worker)).isTrue();
+            assertThat(both.resultOf(worker)).isTrue();
         }
 
         assertThat(one.held()).isEmpty();
-        both.nothingIsLeft();
+        both.assertNothingIsLeft();
     }
 
     @Test
     @DisplayName("that is open when its instance shuts down is released")
-    void isGivenBackAtShutdown() {
+    void isReleasedAtShutdown() {
         Lease open = one.acquire(both.request());
 
         one.close();
@@ -143,7 +143,7 @@ abstract class LeaseClauses extends ManagerClauses {
         assumeTrue(both.fixture.canDelayAnswers(), "answers of this store cannot be delayed");
         Duration leaseTime = both.fixture.patience();
         Duration delay = leaseTime.dividedBy(12);
-        // The engine keeps a margin of at least a tenth of the lease. The timers of a proxy are not exact.
+        // The engine keeps a margin of at least a tenth of the lease. A proxy's timers are inexact.
         Duration usable = leaseTime.minus(leaseTime.dividedBy(10));
         Duration most = usable.minus(delay.multipliedBy(3).dividedBy(4));
         one.acquire(both.request(1)).close(); // connects without the delay

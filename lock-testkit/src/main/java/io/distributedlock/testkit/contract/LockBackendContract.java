@@ -48,7 +48,7 @@ public abstract class LockBackendContract {
     final void closeScene() throws Exception {
         try (BackendFixture closing = scene.fixture) {
             scene.clean();
-            scene.nothingIsLeft();
+            scene.assertNothingIsLeft();
         }
     }
 

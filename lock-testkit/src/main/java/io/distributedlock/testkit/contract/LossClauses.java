@@ -27,13 +27,13 @@ abstract class LossClauses extends ManagerClauses {
     @DisplayName("is detected at the next renewal: it is no longer held, and its holder is notified")
     void isNoticed() throws Exception {
         Lease lease = one.acquire(both.shortLease());
-        CompletableFuture<Boolean> heldWhenTold =
+        CompletableFuture<Boolean> heldWhenNotified =
                 lease.lost().thenApply(reason -> lease.isHeld()).toCompletableFuture();
 
         both.fixture.expire(name);
 
-        assertThat(both.answer(heldWhenTold)).as("still held when told").isFalse();
-        assertThat(both.answer(lease.lost().toCompletableFuture()))
+        assertThat(both.resultOf(heldWhenNotified)).as("still held when told").isFalse();
+        assertThat(both.resultOf(lease.lost().toCompletableFuture()))
                 .isIn(LossReason.NOT_HELD, LossReason.EXPIRED, LossReason.PAUSED);
         assertThat(lease.remaining()).isEqualTo(Duration.ZERO);
         assertThatThrownBy(lease::ensureHeld)
@@ -60,12 +60,12 @@ abstract class LossClauses extends ManagerClauses {
     @DisplayName("blocks others for the lock-delay, because its holder may not know yet")
     void keepsTheLockDelay() throws Exception {
         Duration time = both.fixture.shortLease();
-        try (LockEngine delaying = both.delaying(time)) {
+        try (LockEngine delaying = both.withLockDelay(time)) {
             long before = System.nanoTime();
             Lease endless = delaying.acquire(both.shortLease().maxHoldTime(time));
-            both.answer(endless.lost().toCompletableFuture());
+            both.resultOf(endless.lost().toCompletableFuture());
 
-            both.answer(both.elsewhere(() -> two.acquire(both.request())));
+            both.resultOf(both.onAnotherThread(() -> two.acquire(both.request())));
 
             assertThat(Duration.ofNanos(System.nanoTime() - before))
                     .isGreaterThanOrEqualTo(time.multipliedBy(2).minus(WALL_CLOCK_RESOLUTION));

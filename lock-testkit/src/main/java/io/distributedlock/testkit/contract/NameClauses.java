@@ -82,7 +82,7 @@ abstract class NameClauses extends Clauses {
             assertThat(scene.holderOf(similar))
                     .as("holder of '%s'", similar)
                     .contains(grant.claim().holder());
-            assertThat(scene.answer(two.inspect(similar)).name()).isEqualTo(similar);
+            assertThat(scene.resultOf(two.inspect(similar)).name()).isEqualTo(similar);
         });
         grants.forEach((similar, grant) ->
                 assertThat(scene.release(one, grant.claim())).isTrue());
@@ -100,7 +100,7 @@ abstract class NameClauses extends Clauses {
         LockGrant grant = scene.grant(one, scene.claim(longest));
         scene.grant(one, scene.claim(almost));
 
-        assertThat(scene.ask(two, scene.claim(longest))).isEmpty();
+        assertThat(scene.tryAcquire(two, scene.claim(longest))).isEmpty();
         assertThat(scene.holderOf(longest)).contains(grant.claim().holder());
     }
 }

@@ -25,8 +25,8 @@ abstract class PermitClauses extends Clauses {
         hold(two, 3);
         hold(two, 3);
 
-        assertThat(scene.ask(one, scene.shared(3))).isEmpty();
-        assertThat(scene.ask(two, scene.shared(3))).isEmpty();
+        assertThat(scene.tryAcquire(one, scene.shared(3))).isEmpty();
+        assertThat(scene.tryAcquire(two, scene.shared(3))).isEmpty();
     }
 
     @Test
@@ -34,12 +34,12 @@ abstract class PermitClauses extends Clauses {
     void wakesAWaiter() {
         LockClaim first = hold(one, 2);
         hold(two, 2);
-        CompletableFuture<Optional<LockGrant>> waiting = scene.queue(two, scene.patient(scene.shared(2)));
+        CompletableFuture<Optional<LockGrant>> waiting = scene.queue(two, scene.withLongWait(scene.shared(2)));
         assertThat(waiting).isNotDone();
 
         scene.release(one, first);
 
-        assertThat(scene.answer(waiting)).isPresent();
+        assertThat(scene.resultOf(waiting)).isPresent();
     }
 
     @Test
@@ -53,26 +53,26 @@ abstract class PermitClauses extends Clauses {
 
         hold(one, 2);
 
-        assertThat(scene.ask(two, scene.shared(2))).isEmpty();
+        assertThat(scene.tryAcquire(two, scene.shared(2))).isEmpty();
     }
 
     @Test
     @DisplayName("counts each claim against its own permit limit")
-    void countsAgainstTheOwnNumber() {
+    void countsAgainstEachClaimsLimit() {
         LockClaim first = hold(one, 4);
         LockClaim second = hold(two, 4);
         hold(one, 4);
 
-        assertThat(scene.ask(one, scene.shared(2)))
+        assertThat(scene.tryAcquire(one, scene.shared(2)))
                 .as("lowered to 2, held by 3")
                 .isEmpty();
         hold(two, 4);
         scene.release(one, first);
-        assertThat(scene.ask(one, scene.shared(2)))
+        assertThat(scene.tryAcquire(one, scene.shared(2)))
                 .as("lowered to 2, held by 3")
                 .isEmpty();
         scene.release(two, second);
-        assertThat(scene.ask(one, scene.shared(2)))
+        assertThat(scene.tryAcquire(one, scene.shared(2)))
                 .as("lowered to 2, held by 2")
                 .isEmpty();
 
@@ -83,12 +83,12 @@ abstract class PermitClauses extends Clauses {
     @DisplayName("can be held exclusively only while no permit is held, and then grants none")
     void excludesWriters() {
         LockClaim permit = hold(one, 5);
-        assertThat(scene.ask(two, scene.claim())).isEmpty();
+        assertThat(scene.tryAcquire(two, scene.claim())).isEmpty();
         scene.release(one, permit);
 
         scene.grant(two, scene.claim());
 
-        assertThat(scene.ask(one, scene.shared(5))).isEmpty();
+        assertThat(scene.tryAcquire(one, scene.shared(5))).isEmpty();
     }
 
     @Test
@@ -99,9 +99,9 @@ abstract class PermitClauses extends Clauses {
         hold(two, 2);
         scene.grant(one, scene.shared(2).withLeaseTime(lease));
 
-        CompletableFuture<Optional<LockGrant>> waiting = scene.queue(two, scene.patient(scene.shared(2)));
+        CompletableFuture<Optional<LockGrant>> waiting = scene.queue(two, scene.withLongWait(scene.shared(2)));
 
-        assertThat(scene.answer(waiting, lease.plus(scene.fixture.timeout()))).isPresent();
+        assertThat(scene.resultOf(waiting, lease.plus(scene.fixture.timeout()))).isPresent();
     }
 
     @Test

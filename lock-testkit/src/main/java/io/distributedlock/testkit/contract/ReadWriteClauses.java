@@ -19,11 +19,11 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@SuppressWarnings("LockNotBeforeTry") // what a test leaves locked is given back with its instance
+@SuppressWarnings("LockNotBeforeTry") // shutting the instance down releases what a test leaves locked
 abstract class ReadWriteClauses extends ManagerClauses {
 
     private ReadWriteLock lock;
-    private ReadWriteLock elsewhere;
+    private ReadWriteLock remote;
 
     ReadWriteClauses(Supplier<Instances> instances) {
         super(instances);
@@ -32,15 +32,15 @@ abstract class ReadWriteClauses extends ManagerClauses {
     @BeforeEach
     void makeViews() {
         lock = one.asReadWriteLock(name);
-        elsewhere = two.asReadWriteLock(name);
+        remote = two.asReadWriteLock(name);
     }
 
     private boolean canRead(ReadWriteLock view) throws Exception {
-        return both.answer(both.elsewhere(() -> view.readLock().tryLock()));
+        return both.resultOf(both.onAnotherThread(() -> view.readLock().tryLock()));
     }
 
     private boolean canWrite(ReadWriteLock view) throws Exception {
-        return both.answer(both.elsewhere(() -> view.writeLock().tryLock()));
+        return both.resultOf(both.onAnotherThread(() -> view.writeLock().tryLock()));
     }
 
     @Test
@@ -48,10 +48,10 @@ abstract class ReadWriteClauses extends ManagerClauses {
     void hasReadersTogether() throws Exception {
         lock.readLock().lock();
         assertThat(canRead(lock)).isTrue();
-        assertThat(canRead(elsewhere)).isTrue();
+        assertThat(canRead(remote)).isTrue();
 
         assertThat(canWrite(lock)).isFalse();
-        assertThat(canWrite(elsewhere)).isFalse();
+        assertThat(canWrite(remote)).isFalse();
     }
 
     @Test
@@ -60,7 +60,7 @@ abstract class ReadWriteClauses extends ManagerClauses {
         lock.writeLock().lock();
 
         assertThat(canRead(lock)).isFalse();
-        assertThat(canRead(elsewhere)).isFalse();
+        assertThat(canRead(remote)).isFalse();
         assertThat(canWrite(one.asReadWriteLock(name))).isFalse();
     }
 
@@ -74,9 +74,9 @@ abstract class ReadWriteClauses extends ManagerClauses {
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining(name);
 
-        assertThat(canWrite(elsewhere)).isFalse();
+        assertThat(canWrite(remote)).isFalse();
         lock.readLock().unlock();
-        assertThat(canWrite(elsewhere)).isTrue();
+        assertThat(canWrite(remote)).isTrue();
     }
 
     @Test
@@ -88,10 +88,10 @@ abstract class ReadWriteClauses extends ManagerClauses {
 
         lock.writeLock().unlock();
         lock.writeLock().unlock();
-        assertThat(canRead(elsewhere)).as("read by its writer only").isFalse();
+        assertThat(canRead(remote)).as("read by its writer only").isFalse();
         lock.readLock().unlock();
 
-        assertThat(canWrite(elsewhere)).isTrue();
+        assertThat(canWrite(remote)).isTrue();
     }
 
     @Test
@@ -100,13 +100,13 @@ abstract class ReadWriteClauses extends ManagerClauses {
         lock.readLock().lock();
 
         assertThatThrownBy(() -> lock.writeLock().unlock()).isInstanceOf(IllegalMonitorStateException.class);
-        assertThatThrownBy(() -> both.answer(both.elsewhere(() -> {
+        assertThatThrownBy(() -> both.resultOf(both.onAnotherThread(() -> {
                     lock.readLock().unlock();
                     return null;
                 })))
                 .isInstanceOf(IllegalMonitorStateException.class);
 
-        assertThat(canWrite(elsewhere)).isFalse();
+        assertThat(canWrite(remote)).isFalse();
     }
 
     @Tag("timing")
@@ -116,10 +116,10 @@ abstract class ReadWriteClauses extends ManagerClauses {
         Duration longer = both.fixture.shortLease().multipliedBy(2);
         List<Lease> readers = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
-            readers.add(both.answer(one.acquireAsync(both.shortLease().shared())));
+            readers.add(both.resultOf(one.acquireAsync(both.shortLease().shared())));
         }
 
-        both.lets(longer);
+        both.letPass(longer);
 
         boolean taken = two.tryAcquire(both.atOnce()).isPresent();
         readers.forEach(Lease::ensureHeld);
@@ -129,8 +129,8 @@ abstract class ReadWriteClauses extends ManagerClauses {
     @Test
     @DisplayName("shows its readers and waiting writers")
     void showsReadersAndWriters() throws Exception {
-        both.answer(one.acquireAsync(both.request().shared()));
-        both.answer(two.acquireAsync(both.request().shared()));
+        both.resultOf(one.acquireAsync(both.request().shared()));
+        both.resultOf(two.acquireAsync(both.request().shared()));
         CompletableFuture<Lease> writer = two.acquireAsync(both.request());
 
         if (both.fixture.hasFairQueue()) {
@@ -161,7 +161,7 @@ abstract class ReadWriteClauses extends ManagerClauses {
     @Test
     @DisplayName("passes from its last reader to the waiting writer, ahead of later readers")
     void passesInOrder() throws Exception {
-        Lease reader = both.answer(one.acquireAsync(both.request().shared()));
+        Lease reader = both.resultOf(one.acquireAsync(both.request().shared()));
         CompletableFuture<Lease> writer = two.acquireAsync(both.request());
         if (both.fixture.hasFairQueue()) {
             both.awaitWaiter();
@@ -172,9 +172,9 @@ abstract class ReadWriteClauses extends ManagerClauses {
 
         reader.close();
 
-        Lease writing = both.answer(writer);
+        Lease writing = both.resultOf(writer);
         assertThat(writing.fencingToken()).isGreaterThan(reader.fencingToken());
-        both.answer(writing.releaseAsync().toCompletableFuture());
+        both.resultOf(writing.releaseAsync().toCompletableFuture());
         assertThat(canRead(lock)).isTrue();
     }
 }

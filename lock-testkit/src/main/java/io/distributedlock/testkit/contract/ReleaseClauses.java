@@ -60,8 +60,8 @@ abstract class ReleaseClauses extends Clauses {
         CompletableFuture<Boolean> released = one.release(grant.claim(), Duration.ZERO);
         CompletableFuture<Optional<LockGrant>> acquired = scene.send(one, next);
 
-        assertThat(scene.answer(released)).isTrue();
-        LockGrant second = scene.answer(acquired).orElseThrow();
+        assertThat(scene.resultOf(released)).isTrue();
+        LockGrant second = scene.resultOf(acquired).orElseThrow();
         assertThat(second.token()).isGreaterThan(grant.token());
         assertThat(scene.holderOf(name)).contains(next.holder());
     }
@@ -71,17 +71,17 @@ abstract class ReleaseClauses extends Clauses {
     void letsOthersGoFirst() {
         assumeFairQueue();
         LockGrant grant = scene.grant(one, scene.claim());
-        LockClaim waiter = scene.patient();
+        LockClaim waiter = scene.waitingClaim();
         CompletableFuture<Optional<LockGrant>> waiting = scene.queue(two, waiter);
-        LockClaim next = scene.patient();
+        LockClaim next = scene.waitingClaim();
 
         CompletableFuture<Boolean> released = one.release(grant.claim(), Duration.ZERO);
         CompletableFuture<Optional<LockGrant>> acquired = scene.send(one, next);
 
-        assertThat(scene.answer(released)).isTrue();
-        assertThat(scene.answer(waiting)).isPresent();
+        assertThat(scene.resultOf(released)).isTrue();
+        assertThat(scene.resultOf(waiting)).isPresent();
         assertThat(acquired).isNotDone();
         scene.release(two, waiter);
-        assertThat(scene.answer(acquired)).isPresent();
+        assertThat(scene.resultOf(acquired)).isPresent();
     }
 }

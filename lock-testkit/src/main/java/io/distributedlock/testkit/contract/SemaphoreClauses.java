@@ -30,7 +30,7 @@ abstract class SemaphoreClauses extends ManagerClauses {
     private static final int PERMITS = 3;
     private static final int CALLERS = 5 * PERMITS;
     private static final int ATTEMPTS = 20;
-    private static final Duration MOMENT = Duration.ofMillis(60);
+    private static final Duration SHORT_WAIT = Duration.ofMillis(60);
 
     SemaphoreClauses(Supplier<Instances> instances) {
         super(instances);
@@ -49,7 +49,7 @@ abstract class SemaphoreClauses extends ManagerClauses {
         List<CompletableFuture<Boolean>> callers = new ArrayList<>();
         for (int i = 0; i < 4 * PERMITS; i++) {
             LockEngine engine = i % 2 == 0 ? one : two;
-            callers.add(both.elsewhere(() -> {
+            callers.add(both.onAnotherThread(() -> {
                 try (Lease lease =
                         engine.acquire(permit().waitTime(both.fixture.timeout().multipliedBy(2)))) {
                     inside.add(lease);
@@ -58,7 +58,7 @@ abstract class SemaphoreClauses extends ManagerClauses {
                             (int) inside.stream().filter(Lease::isHeld).count(), Math::max);
                     full.countDown();
                     boolean allTaken = full.await(both.fixture.timeout().toNanos(), TimeUnit.NANOSECONDS);
-                    both.lets(Duration.ofMillis(100)); // time for one too many
+                    both.letPass(Duration.ofMillis(100)); // gives an excess holder time to enter
                     return allTaken;
                 }
             }));
@@ -66,7 +66,7 @@ abstract class SemaphoreClauses extends ManagerClauses {
 
         try {
             for (CompletableFuture<Boolean> caller : callers) {
-                assertThat(both.answer(caller)).as("all permits were taken").isTrue();
+                assertThat(both.resultOf(caller)).as("all permits were taken").isTrue();
             }
         } finally {
             assertThat(most).as("holders at a time").hasValueLessThanOrEqualTo(PERMITS);
@@ -76,24 +76,24 @@ abstract class SemaphoreClauses extends ManagerClauses {
 
     @Test
     @DisplayName("has a bounded number of claims in the store however many callers wait, and serves them all")
-    void keepsACrowdOutOfTheStore() throws Exception {
+    void limitsItsClaimsInTheStore() throws Exception {
         Lease writer = two.acquire(both.request());
-        LockRequest patient = permit().waitTime(both.fixture.patience().multipliedBy(6));
-        List<CompletableFuture<Long>> crowd = new ArrayList<>();
+        LockRequest longWait = permit().waitTime(both.fixture.patience().multipliedBy(6));
+        List<CompletableFuture<Long>> callers = new ArrayList<>();
         for (int i = 0; i < 40; i++) {
-            crowd.add(one.acquireAsync(patient)
+            callers.add(one.acquireAsync(longWait)
                     .thenCompose(lease -> lease.releaseAsync().thenApply(outcome -> lease.fencingToken())));
         }
         both.awaitWaiter();
 
         assertThatExceptionOfType(LockNotAcquiredException.class)
-                .isThrownBy(() -> one.acquire(permit().waitTime(MOMENT)));
+                .isThrownBy(() -> one.acquire(permit().waitTime(SHORT_WAIT)));
         assertThat(two.inspect(name).waiters()).hasSizeLessThanOrEqualTo(PERMITS);
 
         writer.close();
         List<Long> tokens = new ArrayList<>();
-        for (CompletableFuture<Long> caller : crowd) {
-            tokens.add(both.answer(caller));
+        for (CompletableFuture<Long> caller : callers) {
+            tokens.add(both.resultOf(caller));
         }
         assertThat(tokens).doesNotHaveDuplicates().allMatch(token -> token > writer.fencingToken());
     }
@@ -103,21 +103,22 @@ abstract class SemaphoreClauses extends ManagerClauses {
     void getsAPermitBackFromAnyThread() throws Exception {
         Lease permit = one.acquire(both.request().permits(1));
 
-        assertThat(both.answer(both.elsewhere(permit::release))).isEqualTo(ReleaseOutcome.RELEASED);
+        assertThat(both.resultOf(both.onAnotherThread(permit::release))).isEqualTo(ReleaseOutcome.RELEASED);
         permit.release();
 
         Lease next = two.acquire(both.request().permits(1));
-        assertThat(both.answer(both.elsewhere(() -> one.tryAcquire(both.atOnce().permits(1)))))
+        assertThat(both.resultOf(
+                        both.onAnotherThread(() -> one.tryAcquire(both.atOnce().permits(1)))))
                 .isEmpty();
         next.close();
     }
 
     @Test
     @DisplayName("keeps no permit for a caller that gave up")
-    void forgetsCallersThatGaveUp() throws Exception {
+    void keepsNoPermitForCallersThatGaveUp() throws Exception {
         Lease taken = two.acquire(both.request().permits(1));
         CompletableFuture<Lease> cancelled = one.acquireAsync(both.request().permits(1));
-        assertThat(both.answer(both.elsewhere(
+        assertThat(both.resultOf(both.onAnotherThread(
                         () -> one.tryAcquire(both.request().permits(1).waitTime(Duration.ofMillis(100))))))
                 .isEmpty();
         cancelled.cancel(true);
@@ -131,29 +132,29 @@ abstract class SemaphoreClauses extends ManagerClauses {
     @Tag("timing")
     @Test
     @DisplayName("admits callers with very short wait times, however many try")
-    void letsImpatientCallersIn() throws Exception {
+    void admitsCallersWithShortWaits() throws Exception {
         int enough = ATTEMPTS * CALLERS / 30;
-        int permits = permitsOfImpatientCallers(MOMENT);
+        int permits = permitsAcquiredWithShortWaits(SHORT_WAIT);
         if (permits <= enough && both.fixture.canDelayAnswers()) {
             // A busy machine adds delays. Retry with longer times, which makes them insignificant.
-            permits = permitsOfImpatientCallers(MOMENT.multipliedBy(4));
+            permits = permitsAcquiredWithShortWaits(SHORT_WAIT.multipliedBy(4));
         }
         assertThat(permits).isGreaterThan(enough);
     }
 
-    private int permitsOfImpatientCallers(Duration moment) throws Exception {
+    private int permitsAcquiredWithShortWaits(Duration maxWait) throws Exception {
         if (both.fixture.canDelayAnswers()) {
-            both.fixture.delayReplies(moment.dividedBy(3));
+            both.fixture.delayReplies(maxWait.dividedBy(3));
         }
         List<CompletableFuture<Integer>> callers = new ArrayList<>();
         for (int i = 0; i < CALLERS; i++) {
             LockEngine engine = i % 2 == 0 ? one : two;
             Random random = new Random(i);
-            callers.add(both.elsewhere(() -> {
+            callers.add(both.onAnotherThread(() -> {
                 int permits = 0;
                 for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-                    Duration wait = Duration.ofNanos(random.nextLong(moment.toNanos()));
-                    permits += isLetIn(engine, wait) ? 1 : 0;
+                    Duration wait = Duration.ofNanos(random.nextLong(maxWait.toNanos()));
+                    permits += acquiresPermit(engine, wait) ? 1 : 0;
                 }
                 return permits;
             }));
@@ -161,13 +162,16 @@ abstract class SemaphoreClauses extends ManagerClauses {
 
         int permits = 0;
         for (CompletableFuture<Integer> caller : callers) {
-            permits += both.answer(caller);
+            permits += both.resultOf(caller);
         }
         return permits;
     }
 
-    /** A busy store may not reply within the wait time plus its one second of grace. */
-    private boolean isLetIn(LockEngine engine, Duration wait) {
+    /**
+     * Returns whether the caller got a permit. A busy store may fail to reply within the wait time and its grace
+     * period.
+     */
+    private boolean acquiresPermit(LockEngine engine, Duration wait) {
         try {
             Optional<Lease> permit = engine.tryAcquire(permit().waitTime(wait));
             permit.ifPresent(Lease::close);
@@ -179,10 +183,10 @@ abstract class SemaphoreClauses extends ManagerClauses {
 
     @Test
     @DisplayName("counts each caller against its own permit limit")
-    void countsAgainstTheOwnNumber() throws Exception {
+    void countsAgainstEachClaimsLimit() throws Exception {
         List<Lease> held = new ArrayList<>();
         for (int i = 0; i < PERMITS; i++) {
-            held.add(both.answer(one.acquireAsync(permit())));
+            held.add(both.resultOf(one.acquireAsync(permit())));
         }
         LockRequest lowered = both.atOnce().permits(2);
         LockRequest raised = both.atOnce().permits(PERMITS + 1);

@@ -87,6 +87,6 @@ abstract class StaleHolderClauses extends Clauses {
         assertThat(scene.release(two, scene.claim())).isFalse();
 
         assertThat(scene.holderOf(name)).contains(grant.claim().holder());
-        assertThat(scene.ask(two, scene.claim())).isEmpty();
+        assertThat(scene.tryAcquire(two, scene.claim())).isEmpty();
     }
 }

@@ -32,11 +32,11 @@ abstract class TidinessClauses extends Clauses {
                     return one.release(claim, Duration.ZERO);
                 });
             }
-            scene.answer(
+            scene.resultOf(
                     CompletableFuture.allOf(cycles), scene.fixture.patience().multipliedBy(4));
         }
 
-        scene.nothingIsLeft();
+        scene.assertNothingIsLeft();
     }
 
     @Test
@@ -49,12 +49,12 @@ abstract class TidinessClauses extends Clauses {
             LockClaim waiter = scene.claim().withWaitTime(waitTime.plusMillis(10L * i));
             waiters[i] = (i % 2 == 0 ? one : two).acquire(waiter);
         }
-        scene.answer(CompletableFuture.allOf(waiters), waitTime.plusSeconds(1).plus(scene.fixture.timeout()));
+        scene.resultOf(CompletableFuture.allOf(waiters), waitTime.plusSeconds(1).plus(scene.fixture.timeout()));
 
         assertThat(scene.waiters(name)).isZero();
         scene.release(one, grant.claim());
 
-        scene.nothingIsLeft();
+        scene.assertNothingIsLeft();
     }
 
     @Test
@@ -62,16 +62,16 @@ abstract class TidinessClauses extends Clauses {
     void withdrawnQueue() {
         LockGrant grant = scene.grant(one, scene.claim());
         for (int i = 0; i < 20; i++) {
-            LockClaim waiter = scene.patient();
+            LockClaim waiter = scene.waitingClaim();
             CompletableFuture<?> waiting = (i % 2 == 0 ? one : two).acquire(waiter);
             scene.release(i % 2 == 0 ? one : two, waiter);
-            scene.answer(waiting);
+            scene.resultOf(waiting);
         }
 
         assertThat(scene.waiters(name)).isZero();
         scene.release(one, grant.claim());
 
-        scene.nothingIsLeft();
+        scene.assertNothingIsLeft();
     }
 
     @Test
@@ -81,7 +81,7 @@ abstract class TidinessClauses extends Clauses {
 
         scene.fixture.expire(name);
 
-        scene.nothingIsLeft();
+        scene.assertNothingIsLeft();
     }
 
     @Test
@@ -90,7 +90,7 @@ abstract class TidinessClauses extends Clauses {
         LockGrant grant = scene.grant(one, scene.claim());
         for (int i = 0; i < 3; i++) {
             // Not tracked by the scene, because a closed client cannot release anything.
-            assertThat(two.acquire(scene.patient())).isNotDone();
+            assertThat(two.acquire(scene.waitingClaim())).isNotDone();
         }
 
         two.close();

@@ -21,7 +21,7 @@ abstract class TokenClauses extends Clauses {
 
     @Test
     @DisplayName("increase across releases, whichever client acquires the lock")
-    void growOverReleases() {
+    void increaseAcrossReleases() {
         long last = 0;
         for (int i = 0; i < 20; i++) {
             LockBackend backend = i % 3 == 0 ? two : one;
@@ -34,7 +34,7 @@ abstract class TokenClauses extends Clauses {
 
     @Test
     @DisplayName("increase across the expiry of a dead holder's lease")
-    void growOverExpiry() throws Exception {
+    void increaseAcrossExpiry() throws Exception {
         LockGrant first = scene.grant(one, scene.claim());
         scene.fixture.expire(name);
         LockGrant second = scene.grant(one, scene.claim());
@@ -47,12 +47,12 @@ abstract class TokenClauses extends Clauses {
 
     @Test
     @DisplayName("increase when the lock is handed to a waiter")
-    void growOverHandOff() {
+    void increaseAcrossHandOff() {
         LockGrant first = scene.grant(one, scene.claim());
-        LockClaim waiter = scene.patient();
+        LockClaim waiter = scene.waitingClaim();
         CompletableFuture<Optional<LockGrant>> waiting = scene.queue(two, waiter);
         scene.release(one, first.claim());
-        LockGrant second = scene.answer(waiting).orElseThrow();
+        LockGrant second = scene.resultOf(waiting).orElseThrow();
         assertThat(scene.renew(two, second)).isInstanceOf(Renewal.Renewed.class);
         scene.release(two, waiter);
         LockGrant third = scene.grant(one, scene.claim());
@@ -63,7 +63,7 @@ abstract class TokenClauses extends Clauses {
 
     @Test
     @DisplayName("increase across the loss of all data in the store")
-    void growOverLossOfData() throws Exception {
+    void increaseAcrossDataLoss() throws Exception {
         assumeTrue(scene.fixture.canLoseData(), "this store does not lose data");
         LockGrant first = scene.grant(one, scene.claim());
         scene.fixture.loseData();

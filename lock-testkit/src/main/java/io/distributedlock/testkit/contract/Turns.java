@@ -9,7 +9,9 @@ import io.distributedlock.testkit.HistoryChecker;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Records turns of many callers at an exclusive lock, and checks exclusion and token order. */
+/**
+ * Records the turns (acquisitions) of many callers on an exclusive lock, and checks mutual exclusion and token order.
+ */
 final class Turns {
 
     private final Instances both;
@@ -19,8 +21,10 @@ final class Turns {
         this.both = both;
     }
 
-    /** A turn whose lease expired because the machine stalled proves nothing, and is taken again. */
-    @SuppressWarnings("ThreadPriorityCheck") // so that a second holder would get its chance
+    /**
+     * Acquires and releases the lock. Retries if the lease expired because the machine stalled, which proves nothing.
+     */
+    @SuppressWarnings("ThreadPriorityCheck") // gives a second holder, if there is one, a chance to run
     void take(LockManager instance) {
         LockRequest request = both.request().waitTime(both.fixture.patience().multipliedBy(10));
         for (int attempt = 0; attempt < 3; attempt++) {
@@ -37,11 +41,11 @@ final class Turns {
         throw new AssertionError("Three leases in a row were lost right after their grant");
     }
 
-    /** Waits for the callers. A violation is reported rather than a timeout. */
+    /** Waits for the callers, then checks the history. A violation takes precedence over a timeout. */
     void verifyAfter(List<CompletableFuture<Boolean>> callers) throws Exception {
         try {
             for (CompletableFuture<Boolean> caller : callers) {
-                assertThat(both.answer(caller)).isTrue();
+                assertThat(both.resultOf(caller)).isTrue();
             }
         } finally {
             history.verify();

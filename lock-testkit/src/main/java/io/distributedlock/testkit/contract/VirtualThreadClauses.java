@@ -35,7 +35,7 @@ abstract class VirtualThreadClauses extends ManagerClauses {
     @EnabledForJreRange(min = JRE.JAVA_21)
     @DisplayName("is never pinned to its carrier while waiting or releasing")
     void isNeverPinned(@TempDir Path directory) throws Exception {
-        lockOnVirtualThreads(); // a class that is initialized on the way would pin
+        lockOnVirtualThreads(); // warm-up: class initialization would pin the thread
         Path events = directory.resolve("pinned.jfr");
 
         try (Recording recording = new Recording()) {
@@ -49,12 +49,12 @@ abstract class VirtualThreadClauses extends ManagerClauses {
             recording.dump(events);
         }
 
-        assertThat(RecordingFile.readAllEvents(events)) // libraries may have written some of their own
+        assertThat(RecordingFile.readAllEvents(events)) // libraries may have recorded other events
                 .noneMatch(event -> event.getEventType().getName().equals(PINNED));
     }
 
     private void lockOnVirtualThreads() throws Exception {
-        Method start = Thread.class.getMethod("startVirtualThread", Runnable.class); // unknown to the oldest JDK
+        Method start = Thread.class.getMethod("startVirtualThread", Runnable.class); // not in Java 17
         List<CompletableFuture<Void>> ends = new ArrayList<>();
         for (int i = 0; i < THREADS; i++) {
             LockRequest own = LockRequest.of(name + "-" + i);
@@ -70,7 +70,7 @@ abstract class VirtualThreadClauses extends ManagerClauses {
             });
         }
         for (CompletableFuture<Void> end : ends) {
-            both.answer(end);
+            both.resultOf(end);
         }
     }
 

@@ -31,7 +31,7 @@ abstract class WaitingClauses extends Clauses {
         scene.grant(one, scene.claim());
         long before = System.nanoTime();
 
-        assertThat(scene.answer(
+        assertThat(scene.resultOf(
                         scene.send(two, scene.claim().withWaitTime(waitTime)), waitTime.plus(scene.fixture.timeout())))
                 .isEmpty();
 
@@ -43,22 +43,22 @@ abstract class WaitingClauses extends Clauses {
     void zeroDoesNotWait() {
         scene.grant(one, scene.claim());
 
-        assertThat(scene.ask(two, scene.claim())).isEmpty();
-        assertThat(scene.ask(one, scene.claim())).isEmpty();
+        assertThat(scene.tryAcquire(two, scene.claim())).isEmpty();
+        assertThat(scene.tryAcquire(one, scene.claim())).isEmpty();
     }
 
     @Test
     @DisplayName("ends when the holder releases the lock")
     void endsWithTheRelease() {
         LockGrant grant = scene.grant(one, scene.claim());
-        LockClaim waiter = scene.patient();
+        LockClaim waiter = scene.waitingClaim();
         CompletableFuture<Optional<LockGrant>> waiting = scene.queue(two, waiter);
         assertThat(waiting).isNotDone();
 
         scene.release(one, grant.claim());
 
         scene.whileHeld(
-                scene.answer(waiting).orElseThrow(),
+                scene.resultOf(waiting).orElseThrow(),
                 () -> assertThat(scene.holderOf(name)).contains(waiter.holder()));
     }
 
@@ -66,11 +66,11 @@ abstract class WaitingClauses extends Clauses {
     @DisplayName("ends when a holder on the same client releases the lock")
     void endsWithTheReleaseOfTheSameClient() {
         LockGrant grant = scene.grant(one, scene.claim());
-        CompletableFuture<Optional<LockGrant>> waiting = scene.queue(one, scene.patient());
+        CompletableFuture<Optional<LockGrant>> waiting = scene.queue(one, scene.waitingClaim());
 
         scene.release(one, grant.claim());
 
-        assertThat(scene.answer(waiting)).isPresent();
+        assertThat(scene.resultOf(waiting)).isPresent();
     }
 
     @Test
@@ -78,26 +78,26 @@ abstract class WaitingClauses extends Clauses {
     void endsWithTheLease() throws Exception {
         Duration lease = scene.fixture.hasLeasePerLock() ? scene.fixture.shortLease() : scene.longLease();
         scene.grant(one, scene.claim().withLeaseTime(lease));
-        CompletableFuture<Optional<LockGrant>> waiting = scene.queue(two, scene.patient());
+        CompletableFuture<Optional<LockGrant>> waiting = scene.queue(two, scene.waitingClaim());
 
         if (!scene.fixture.hasLeasePerLock()) {
             scene.fixture.expire(name);
         }
 
-        assertThat(scene.answer(waiting, scene.fixture.shortLease().plus(scene.fixture.timeout())))
+        assertThat(scene.resultOf(waiting, scene.fixture.shortLease().plus(scene.fixture.timeout())))
                 .isPresent();
     }
 
     @Test
     @DisplayName("ends within its wait time when the store drops the holder without a notification")
-    void endsWhenTheHolderIsForgotten() throws Exception {
+    void endsWhenTheHolderIsDropped() throws Exception {
         scene.grant(one, scene.claim());
         LockClaim waiter = scene.claim().withWaitTime(scene.fixture.patience());
         CompletableFuture<Optional<LockGrant>> waiting = scene.queue(two, waiter);
 
         scene.fixture.expire(name);
 
-        assertThat(scene.answer(waiting, waiter.waitTime().plus(scene.fixture.timeout())))
+        assertThat(scene.resultOf(waiting, waiter.waitTime().plus(scene.fixture.timeout())))
                 .isPresent();
     }
 
@@ -111,18 +111,18 @@ abstract class WaitingClauses extends Clauses {
 
         scene.fixture.loseData();
 
-        assertThat(scene.answer(waiting, waiter.waitTime().plus(scene.fixture.timeout())))
+        assertThat(scene.resultOf(waiting, waiter.waitTime().plus(scene.fixture.timeout())))
                 .isPresent();
     }
 
     @Test
     @DisplayName("ends for all claims in turn")
-    void nobodyIsForgotten() {
+    void servesEveryWaiter() {
         LockGrant grant = scene.grant(one, scene.claim());
         List<CompletableFuture<Boolean>> waiters = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
             LockBackend backend = i % 2 == 0 ? one : two;
-            LockClaim waiter = scene.patient();
+            LockClaim waiter = scene.waitingClaim();
             waiters.add(scene.send(backend, waiter)
                     .thenComposeAsync(granted -> granted.isPresent()
                             ? backend.release(waiter, Duration.ZERO)
@@ -133,7 +133,7 @@ abstract class WaitingClauses extends Clauses {
         scene.release(one, grant.claim());
 
         assertThat(waiters)
-                .allSatisfy(waiter -> assertThat(scene.answer(waiter)).isTrue());
+                .allSatisfy(waiter -> assertThat(scene.resultOf(waiter)).isTrue());
     }
 
     @Test
@@ -144,14 +144,14 @@ abstract class WaitingClauses extends Clauses {
         List<LockClaim> claims = new ArrayList<>();
         List<CompletableFuture<Optional<LockGrant>>> waiting = new ArrayList<>();
         for (int i = 0; i < 6; i++) {
-            claims.add(scene.patient());
+            claims.add(scene.waitingClaim());
             waiting.add(scene.queue(i % 2 == 0 ? one : two, claims.get(i)));
         }
 
         scene.release(one, grant.claim());
 
         for (int i = 0; i < 6; i++) {
-            LockGrant next = scene.answer(waiting.get(i)).orElseThrow();
+            LockGrant next = scene.resultOf(waiting.get(i)).orElseThrow();
             List<CompletableFuture<Optional<LockGrant>>> later = waiting.subList(i + 1, 6);
             scene.whileHeld(next, () -> assertThat(later).noneMatch(CompletableFuture::isDone));
             scene.release(i % 2 == 0 ? one : two, claims.get(i));
@@ -163,7 +163,7 @@ abstract class WaitingClauses extends Clauses {
     void blocksNobodyElse() {
         scene.grant(one, scene.claim());
         for (int i = 0; i < 20; i++) {
-            assertThat(scene.send(one, scene.patient())).isNotDone();
+            assertThat(scene.send(one, scene.waitingClaim())).isNotDone();
         }
 
         for (int i = 0; i < 20; i++) {

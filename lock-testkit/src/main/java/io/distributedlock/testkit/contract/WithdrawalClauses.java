@@ -22,44 +22,44 @@ abstract class WithdrawalClauses extends Clauses {
     @DisplayName("completes its acquire with an empty result")
     void completesEmpty() {
         scene.grant(one, scene.claim());
-        LockClaim waiter = scene.patient();
+        LockClaim waiter = scene.waitingClaim();
         CompletableFuture<Optional<LockGrant>> waiting = scene.queue(two, waiter);
 
         assertThat(scene.release(two, waiter)).as("had a grant").isFalse();
 
-        assertThat(scene.answer(waiting)).isEmpty();
+        assertThat(scene.resultOf(waiting)).isEmpty();
     }
 
     @Test
     @DisplayName("is never granted later")
     void neverWins() {
         LockGrant grant = scene.grant(one, scene.claim());
-        LockClaim waiter = scene.patient();
+        LockClaim waiter = scene.waitingClaim();
         CompletableFuture<Optional<LockGrant>> waiting = scene.queue(two, waiter);
         scene.release(two, waiter);
 
         scene.release(one, grant.claim());
 
         scene.grant(one, scene.claim());
-        assertThat(scene.answer(waiting)).isEmpty();
+        assertThat(scene.resultOf(waiting)).isEmpty();
     }
 
     @RepeatedTest(10)
     @DisplayName("never keeps the lock when the withdrawal races with its grant")
     void neverWinsInARace() {
         LockGrant grant = scene.grant(one, scene.claim());
-        LockClaim waiter = scene.patient();
+        LockClaim waiter = scene.waitingClaim();
         CompletableFuture<Optional<LockGrant>> waiting = scene.queue(two, waiter);
 
         CompletableFuture<Boolean> freed = CompletableFuture.supplyAsync(() -> scene.release(one, grant.claim()));
         CompletableFuture<Boolean> withdrawn = CompletableFuture.supplyAsync(() -> scene.release(two, waiter));
 
-        assertThat(scene.answer(freed)).isTrue();
-        boolean hadIt = scene.answer(withdrawn);
-        scene.answer(waiting)
+        assertThat(scene.resultOf(freed)).isTrue();
+        boolean hadGrant = scene.resultOf(withdrawn);
+        scene.resultOf(waiting)
                 .ifPresent(granted -> scene.whileHeld(
                         granted,
-                        () -> assertThat(hadIt)
+                        () -> assertThat(hadGrant)
                                 .as("granted before the withdrawal")
                                 .isTrue()));
         scene.grant(one, scene.claim());
@@ -68,13 +68,13 @@ abstract class WithdrawalClauses extends Clauses {
     @Test
     @DisplayName("whose reply has not arrived yet leaves the lock free")
     void rightBehindItsAcquire() {
-        LockClaim claim = scene.patient();
-        CompletableFuture<Optional<LockGrant>> asked = scene.send(one, claim);
+        LockClaim claim = scene.waitingClaim();
+        CompletableFuture<Optional<LockGrant>> requested = scene.send(one, claim);
         CompletableFuture<Boolean> withdrawn = one.release(claim, Duration.ZERO);
 
-        boolean hadIt = scene.answer(withdrawn);
-        if (scene.answer(asked).isPresent()) {
-            assertThat(hadIt).as("granted before the withdrawal").isTrue();
+        boolean hadGrant = scene.resultOf(withdrawn);
+        if (scene.resultOf(requested).isPresent()) {
+            assertThat(hadGrant).as("granted before the withdrawal").isTrue();
         }
         assertThat(scene.holderOf(name)).isEmpty();
         scene.grant(two, scene.claim());
@@ -84,7 +84,7 @@ abstract class WithdrawalClauses extends Clauses {
     @DisplayName("that timed out is never granted later")
     void timedOutNeverWins() {
         LockGrant grant = scene.grant(one, scene.claim());
-        assertThat(scene.ask(two, scene.claim().withWaitTime(Duration.ofMillis(200))))
+        assertThat(scene.tryAcquire(two, scene.claim().withWaitTime(Duration.ofMillis(200))))
                 .isEmpty();
 
         scene.release(one, grant.claim());
@@ -96,17 +96,17 @@ abstract class WithdrawalClauses extends Clauses {
     @DisplayName("leaves the other claims in the queue")
     void leavesOthers() {
         LockGrant grant = scene.grant(one, scene.claim());
-        LockClaim leaving = scene.patient();
+        LockClaim leaving = scene.waitingClaim();
         CompletableFuture<Optional<LockGrant>> left = scene.queue(two, leaving);
-        CompletableFuture<Optional<LockGrant>> staying = scene.queue(two, scene.patient());
-        CompletableFuture<Optional<LockGrant>> elsewhere = scene.queue(one, scene.patient());
+        CompletableFuture<Optional<LockGrant>> staying = scene.queue(two, scene.waitingClaim());
+        CompletableFuture<Optional<LockGrant>> elsewhere = scene.queue(one, scene.waitingClaim());
 
         scene.release(two, leaving);
         scene.release(one, grant.claim());
 
-        assertThat(scene.answer(left)).isEmpty();
+        assertThat(scene.resultOf(left)).isEmpty();
         CompletableFuture<?> next = CompletableFuture.anyOf(staying, elsewhere);
-        assertThat(scene.answer(next)).isInstanceOf(Optional.class).isNotEqualTo(Optional.empty());
+        assertThat(scene.resultOf(next)).isInstanceOf(Optional.class).isNotEqualTo(Optional.empty());
     }
 
     @Test

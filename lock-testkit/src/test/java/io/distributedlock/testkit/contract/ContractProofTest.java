@@ -63,10 +63,10 @@ class ContractProofTest {
                 ofManagers(LockManagerContract.Semaphores.class),
                 Flaw.PERMITS_COUNTED_PER_CLIENT,
                 Set.of(
-                        "countsAgainstTheOwnNumber",
-                        "forgetsCallersThatGaveUp",
+                        "countsAgainstEachClaimsLimit",
+                        "keepsNoPermitForCallersThatGaveUp",
                         "getsAPermitBackFromAnyThread",
-                        "keepsACrowdOutOfTheStore",
+                        "limitsItsClaimsInTheStore",
                         "letsInAsManyAsPermits"));
     }
 
