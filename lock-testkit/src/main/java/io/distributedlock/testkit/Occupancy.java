@@ -90,8 +90,8 @@ public final class Occupancy {
         try {
             long readers = get(READERS);
             if (get(WRITERS) > 0 || (writes && readers > 0)) {
-                throw new AssertionError(
-                        "%s beside %d writers and %d readers".formatted(claim.mode(), get(WRITERS), readers));
+                throw new AssertionError("%s granted while %d writers and %d readers hold the lock"
+                        .formatted(claim.mode(), get(WRITERS), readers));
             }
             long earlier = readersBefore(grant.token());
             if (claim.permits() > 0 && earlier >= claim.permits()) {
@@ -99,7 +99,8 @@ public final class Occupancy {
             }
             long last = get(writes ? LAST_TOKEN : LAST_TOKEN_OF_WRITER);
             if (grant.token() <= last) {
-                throw new AssertionError("%s with token %d after %d".formatted(claim.mode(), grant.token(), last));
+                throw new AssertionError(
+                        "%s granted with token %d after token %d".formatted(claim.mode(), grant.token(), last));
             }
             set(LAST_TOKEN, Math.max(get(LAST_TOKEN), grant.token()));
             if (writes) {

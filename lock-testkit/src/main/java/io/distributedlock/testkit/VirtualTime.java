@@ -116,13 +116,13 @@ public final class VirtualTime extends AbstractExecutorService implements Schedu
     /** Not supported: locks schedule nothing at a fixed rate. */
     @Override
     public ScheduledFuture<?> scheduleAtFixedRate(Runnable command, long initialDelay, long period, TimeUnit unit) {
-        throw new UnsupportedOperationException("Schedule the next run at the end of each");
+        throw new UnsupportedOperationException("Periodic tasks are not supported; let each run schedule the next");
     }
 
     /** Not supported: see {@link #scheduleAtFixedRate}. */
     @Override
     public ScheduledFuture<?> scheduleWithFixedDelay(Runnable command, long initialDelay, long delay, TimeUnit unit) {
-        throw new UnsupportedOperationException("Schedule the next run at the end of each");
+        throw new UnsupportedOperationException("Periodic tasks are not supported; let each run schedule the next");
     }
 
     @Override

@@ -26,7 +26,7 @@ abstract class DeadlockClauses extends ManagerClauses {
     @Test
     @DisplayName("are resolved: one fails, and the other proceeds")
     void failOneOfTheCalls() throws Exception {
-        assumeTrue(both.fixture.hasFairQueue(), "this store does not show who waits");
+        assumeTrue(both.fixture.hasFairQueue(), "this store does not list waiters");
         for (int round = 0; round < ROUNDS; round++) {
             CyclicBarrier bothHoldOne = new CyclicBarrier(2);
 

@@ -110,7 +110,7 @@ final class Instances implements AutoCloseable {
             }
             throw e;
         } catch (TimeoutException e) {
-            throw new AssertionError("No answer within " + fixture.patience().multipliedBy(12), e);
+            throw new AssertionError("No result within " + fixture.patience().multipliedBy(12), e);
         }
     }
 

@@ -51,7 +51,7 @@ abstract class JdkLockClauses extends ManagerClauses {
             lock.lock();
             long token = one.current(name).orElseThrow().fencingToken();
             lock.unlock();
-            assertThat(Thread.interrupted()).as("flag kept").isTrue();
+            assertThat(Thread.interrupted()).as("interrupt flag kept").isTrue();
             return token;
         });
         both.awaitWaiter();

@@ -21,7 +21,7 @@ abstract class LaterVersionClauses extends Clauses {
     @DisplayName("excludes all others, and is visible to them")
     void keepsOthersOut() throws Exception {
         Optional<AutoCloseable> foreign = scene.fixture.holdAsLaterVersion(name);
-        assumeTrue(foreign.isPresent(), "this fixture cannot write past the backend");
+        assumeTrue(foreign.isPresent(), "this fixture cannot write to the store directly");
         try (AutoCloseable holder = foreign.get()) {
             assertThat(scene.tryAcquire(one, scene.claim())).isEmpty();
             assertThat(scene.tryAcquire(one, scene.shared())).isEmpty();
@@ -34,7 +34,7 @@ abstract class LaterVersionClauses extends Clauses {
     @DisplayName("leaves the lock to the waiting claims")
     void leavesTheLock() throws Exception {
         Optional<AutoCloseable> foreign = scene.fixture.holdAsLaterVersion(name);
-        assumeTrue(foreign.isPresent(), "this fixture cannot write past the backend");
+        assumeTrue(foreign.isPresent(), "this fixture cannot write to the store directly");
         LockClaim waiter = scene.withLongWait(scene.shared());
         CompletableFuture<?> waiting;
         try (AutoCloseable holder = foreign.get()) {

@@ -32,7 +32,9 @@ abstract class LossClauses extends ManagerClauses {
 
         both.fixture.expire(name);
 
-        assertThat(both.resultOf(heldWhenNotified)).as("still held when told").isFalse();
+        assertThat(both.resultOf(heldWhenNotified))
+                .as("still held when notified")
+                .isFalse();
         assertThat(both.resultOf(lease.lost().toCompletableFuture()))
                 .isIn(LossReason.NOT_HELD, LossReason.EXPIRED, LossReason.PAUSED);
         assertThat(lease.remaining()).isEqualTo(Duration.ZERO);

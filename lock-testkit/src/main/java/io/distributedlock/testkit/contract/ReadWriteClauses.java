@@ -88,7 +88,9 @@ abstract class ReadWriteClauses extends ManagerClauses {
 
         lock.writeLock().unlock();
         lock.writeLock().unlock();
-        assertThat(canRead(remote)).as("read by its writer only").isFalse();
+        assertThat(canRead(remote))
+                .as("the former writer still excludes other readers")
+                .isFalse();
         lock.readLock().unlock();
 
         assertThat(canWrite(remote)).isTrue();

@@ -69,7 +69,7 @@ abstract class SemaphoreClauses extends ManagerClauses {
                 assertThat(both.resultOf(caller)).as("all permits were taken").isTrue();
             }
         } finally {
-            assertThat(most).as("holders at a time").hasValueLessThanOrEqualTo(PERMITS);
+            assertThat(most).as("concurrent holders").hasValueLessThanOrEqualTo(PERMITS);
         }
         assertThat(most).hasValue(PERMITS);
     }
