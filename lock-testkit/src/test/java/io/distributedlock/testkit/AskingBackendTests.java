@@ -34,21 +34,21 @@ class AskingBackendTests {
             .withWaitTime(ofSeconds(10));
 
     @Test
-    void asksAgainWhenTheStoreSaysSo() {
+    void pollsAfterTheIntervalThatTheStoreReturns() {
         CompletableFuture<Optional<LockGrant>> waiting = store.acquire(claim);
         store.taken(ofMillis(300));
         time.advance(ofMillis(299));
-        assertThat(store.asked).hasSize(1);
+        assertThat(store.requests).hasSize(1);
 
         time.advance(ofMillis(1));
         store.granted();
 
-        assertThat(store.asked).extracting(LockClaim::waitTime).containsExactly(ofSeconds(10), ofMillis(9_700));
+        assertThat(store.requests).extracting(LockClaim::waitTime).containsExactly(ofSeconds(10), ofMillis(9_700));
         assertThat(waiting).isCompletedWithValueMatching(Optional::isPresent);
         assertThat(time.pending()).isZero();
     }
 
-    /** The backend reads its clock between deciding for the grant and completing the result. */
+    /** The backend reads its clock between accepting the grant and completing the result. */
     @Test
     void keepsAGrantByMessageWhenTheLastReplyArrivesMeanwhile() {
         AtomicReference<Runnable> atNextReading = new AtomicReference<>(() -> {});
@@ -60,7 +60,7 @@ class AskingBackendTests {
         time.advance(claim.waitTime());
         atNextReading.set(() -> racing.taken(ofSeconds(1)));
 
-        racing.newsWithGrant();
+        racing.notifyWithGrant();
 
         assertThat(waiting).isCompletedWithValueMatching(Optional::isPresent);
         assertThat(racing.removed).isEmpty();
@@ -71,7 +71,7 @@ class AskingBackendTests {
         CompletableFuture<Optional<LockGrant>> waiting = store.acquire(claim.withMinHold(ofSeconds(60)));
         store.taken(ofSeconds(5));
 
-        store.newsWithGrant();
+        store.notifyWithGrant();
 
         assertThat(waiting).isNotDone();
         store.granted();
@@ -81,16 +81,16 @@ class AskingBackendTests {
     @Test
     void pollsAgainWhenNotifiedDuringARequest() {
         store.acquire(claim);
-        store.news("holder");
-        assertThat(store.asked).hasSize(1);
+        store.notifyHolder("holder");
+        assertThat(store.requests).hasSize(1);
 
         store.taken(ofSeconds(1));
 
-        assertThat(store.asked).hasSize(2);
+        assertThat(store.requests).hasSize(2);
     }
 
     @Test
-    void isRemovedAfterTheReplyToItsLastQuestion() {
+    void isRemovedAfterTheReplyToItsLastRequest() {
         CompletableFuture<Optional<LockGrant>> waiting = store.acquire(claim);
         CompletableFuture<Boolean> released = store.release(claim, Duration.ZERO);
         assertThat(store.removed).isEmpty();
@@ -143,7 +143,7 @@ class AskingBackendTests {
     }
 
     @Test
-    void isNotRemovedFromAStoreThatHasNothingOfIt() {
+    void isNotRemovedFromAStoreThatHasNoEntryForIt() {
         CompletableFuture<Optional<LockGrant>> waiting = store.acquire(claim);
         store.gone();
 
@@ -153,7 +153,7 @@ class AskingBackendTests {
     }
 
     @Test
-    void isRemovedFromAStoreThatMayGetALostQuestion() {
+    void isRemovedFromAStoreThatMayStillReceiveALostRequest() {
         store.acquire(claim);
         store.fails();
         CompletableFuture<Optional<LockGrant>> waiting = store.acquire(claim);
@@ -164,7 +164,7 @@ class AskingBackendTests {
     }
 
     @Test
-    void failsWithTheReasonWhyItsQuestionWasNotSent() {
+    void failsWithTheReasonWhyItsRequestWasNotSent() {
         IOException refused = new IOException("Connection refused");
         CompletableFuture<Optional<LockGrant>> waiting = store.acquire(claim);
         store.reply.completeExceptionally(new CancellationException().initCause(refused));
@@ -182,18 +182,18 @@ class AskingBackendTests {
     void takesAGrantFromANotification() {
         CompletableFuture<Optional<LockGrant>> waiting = store.acquire(claim);
         store.taken(ofSeconds(60));
-        store.newsWithGrant();
+        store.notifyWithGrant();
         time.advance(ofSeconds(60));
 
         assertThat(waiting).isCompletedWithValueMatching(Optional::isPresent);
-        assertThat(store.asked).hasSize(1);
+        assertThat(store.requests).hasSize(1);
         assertThat(store.forgotten).containsExactly("holder");
     }
 
     @Test
     void isRemovedAfterTheReplyThatItsGrantOvertook() {
         CompletableFuture<Optional<LockGrant>> waiting = store.acquire(claim);
-        store.newsWithGrant();
+        store.notifyWithGrant();
         assertThat(waiting).isCompletedWithValueMatching(Optional::isPresent);
 
         store.release(claim, Duration.ZERO);
@@ -208,7 +208,7 @@ class AskingBackendTests {
     void ignoresAGrantAfterItsRelease() {
         CompletableFuture<Optional<LockGrant>> waiting = store.acquire(claim);
         store.release(claim, Duration.ZERO);
-        store.newsWithGrant();
+        store.notifyWithGrant();
         store.granted();
 
         assertThat(waiting).isCompletedWithValue(Optional.empty());
@@ -221,20 +221,20 @@ class AskingBackendTests {
 
         store.reconnected();
 
-        assertThat(store.asked).hasSize(2);
+        assertThat(store.requests).hasSize(2);
     }
 
     @Test
     void isRemovedHoweverOftenThatFails() {
         CompletableFuture<Optional<LockGrant>> waiting = store.acquire(claim);
         store.taken(ofSeconds(60));
-        store.isSilent = true;
+        store.isUnreachable = true;
         assertThat(store.release(claim, Duration.ZERO)).isCompletedExceptionally();
         assertThat(waiting).isCompletedWithValue(Optional.empty());
         time.advance(ofSeconds(30));
         assertThat(store.removed).hasSize(31);
 
-        store.isSilent = false;
+        store.isUnreachable = false;
         assertThat(store.release(claim, Duration.ZERO)).isCompletedWithValue(true);
         time.advance(ofSeconds(30));
 
@@ -247,13 +247,13 @@ class AskingBackendTests {
         List<LockClaim> held = IntStream.range(0, 50)
                 .mapToObj(i -> LockClaim.exclusive("order:" + i, "holder-" + i, ofSeconds(15), claim.info()))
                 .toList();
-        store.isSilent = true;
+        store.isUnreachable = true;
         held.forEach(each -> store.release(each, Duration.ZERO));
         store.removed.clear();
         time.advance(ofSeconds(3));
         assertThat(store.removed).hasSize(3);
 
-        store.isSilent = false;
+        store.isUnreachable = false;
         store.removed.clear();
         time.advance(ofSeconds(30));
 
@@ -273,7 +273,7 @@ class AskingBackendTests {
 
     @Test
     void isDroppedWhenItsStoreIsUnreachableForLong() {
-        store.isSilent = true;
+        store.isUnreachable = true;
         store.release(claim, Duration.ZERO);
         time.advance(Duration.ofMinutes(11));
 
@@ -296,11 +296,11 @@ class AskingBackendTests {
     /** The test supplies the reply to the latest request. */
     private static final class Store extends AskingBackend {
 
-        final List<LockClaim> asked = new ArrayList<>();
+        final List<LockClaim> requests = new ArrayList<>();
         final List<String> removed = new ArrayList<>();
         final List<String> unanswered = new ArrayList<>();
         final List<String> forgotten = new ArrayList<>();
-        boolean isSilent;
+        boolean isUnreachable;
         private final VirtualTime time;
         private CompletableFuture<Reply> reply = new CompletableFuture<>();
 
@@ -313,20 +313,20 @@ class AskingBackendTests {
             this.time = time;
         }
 
-        void taken(Duration lookAfter) {
-            reply.complete(new Reply.Taken(lookAfter));
+        void taken(Duration pollAfter) {
+            reply.complete(new Reply.Taken(pollAfter));
         }
 
         void granted() {
             reply.complete(new Reply.Granted(grant()));
         }
 
-        void newsWithGrant() {
+        void notifyWithGrant() {
             granted(grant());
         }
 
         private LockGrant grant() {
-            LockClaim claim = asked.get(asked.size() - 1);
+            LockClaim claim = requests.get(requests.size() - 1);
             return new LockGrant(claim, 1, 1, time.nanoTime(), claim.leaseTime());
         }
 
@@ -338,7 +338,7 @@ class AskingBackendTests {
             reply.completeExceptionally(new IOException("Connection reset"));
         }
 
-        void news(String holder) {
+        void notifyHolder(String holder) {
             look(holder);
         }
 
@@ -348,7 +348,7 @@ class AskingBackendTests {
 
         @Override
         protected CompletableFuture<Reply> ask(LockClaim claim) {
-            asked.add(claim);
+            requests.add(claim);
             reply = new CompletableFuture<>();
             return reply;
         }
@@ -359,7 +359,7 @@ class AskingBackendTests {
             if (isUnanswered(claim.holder())) {
                 unanswered.add(claim.holder());
             }
-            return isSilent
+            return isUnreachable
                     ? CompletableFuture.failedFuture(new IOException("No reply"))
                     : CompletableFuture.completedFuture(true);
         }

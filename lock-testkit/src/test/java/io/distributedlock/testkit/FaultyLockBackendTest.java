@@ -30,7 +30,7 @@ class FaultyLockBackendTest {
     }
 
     @Test
-    void aHealthyOneChangesNothing() {
+    void delegatesWhenNoFaultIsInjected() {
         LockGrant grant = faulty.acquire(claim).join().orElseThrow();
 
         assertThat(faulty.renew(List.of(grant)).join().get(0)).isInstanceOf(Renewal.Renewed.class);
@@ -53,7 +53,7 @@ class FaultyLockBackendTest {
     }
 
     @Test
-    void aLostAnswerHidesWhatWasDone() {
+    void aLostReplyHidesThatTheRequestWasExecuted() {
         faulty.inject(Operation.ACQUIRE, Fault.ANSWER_LOST, 1);
 
         assertThatThrownBy(() -> faulty.acquire(claim).join()).hasCauseInstanceOf(IOException.class);
@@ -63,7 +63,7 @@ class FaultyLockBackendTest {
     }
 
     @Test
-    void noAnswerIsNeitherASuccessNorAFailure() {
+    void aMissingReplyIsNeitherASuccessNorAFailure() {
         faulty.inject(Operation.RELEASE, Fault.NO_ANSWER);
         LockGrant grant = faulty.acquire(claim).join().orElseThrow();
 
@@ -73,20 +73,20 @@ class FaultyLockBackendTest {
     }
 
     @Test
-    void anAnswerComesLateButTheStoreIsInTime() {
+    void aReplyIsDelayedButItsRequestIsNot() {
         faulty.delayReplies(Duration.ofMillis(300));
         long before = System.nanoTime();
 
-        CompletableFuture<Optional<LockGrant>> answer = faulty.acquire(claim);
+        CompletableFuture<Optional<LockGrant>> reply = faulty.acquire(claim);
 
         assertThat(store.names()).containsOnly("order:42");
-        assertThat(answer).isNotDone();
-        assertThat(answer.join()).isPresent();
+        assertThat(reply).isNotDone();
+        assertThat(reply.join()).isPresent();
         assertThat(System.nanoTime() - before).isGreaterThanOrEqualTo(300_000_000);
     }
 
     @Test
-    void theStoreForgetsWhatItGranted() {
+    void theStoreLosesItsGrants() {
         LockGrant grant = faulty.acquire(claim).join().orElseThrow();
 
         faulty.forgetGrants().join();

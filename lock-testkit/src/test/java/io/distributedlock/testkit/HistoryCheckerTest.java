@@ -15,7 +15,7 @@ class HistoryCheckerTest {
     private final HistoryChecker history = new HistoryChecker();
 
     @Test
-    void holdsOneAfterTheOtherWithGrowingTokensAreAsTheyMustBe() {
+    void consecutiveHoldsWithIncreasingTokensPass() {
         record("a", 7, 0, 10);
         record("a", 9, 10, 20);
         record("a", 30, 25, 30);

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class InMemoryNoteTests {
 
-    /** A record is gone when it no longer rejects an earlier token. */
+    /** A record counts as deleted once it no longer rejects an earlier token. */
     @Test
     void onlyRecordsWithoutTextAreDeletedAfterAnHour() {
         VirtualTime time = new VirtualTime();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class VirtualTimeTest {
 
-    /** It overflows after 20 seconds. */
+    /** The clock overflows after 20 seconds. */
     private final VirtualTime time = new VirtualTime(Long.MAX_VALUE - SECONDS.toNanos(20));
 
     private final InMemoryLockBackend store = new InMemoryLockBackend(time, time::nanoTime);

@@ -2,8 +2,8 @@ package io.distributedlock.testkit.contract;
 
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The contract of a backend that is broken on purpose. Not a test of its own: run by {@link ContractProofTest}. */
-@ExtendWith(BrokenFixture.BreaksIt.class)
+/** The backend contract on a deliberately broken backend. Runs only through {@link ContractProofTest}. */
+@ExtendWith(BrokenFixture.FlawInjector.class)
 class BrokenBackendContract extends LockBackendContract implements BrokenFixture.Breakable {
 
     private Flaw flaw;

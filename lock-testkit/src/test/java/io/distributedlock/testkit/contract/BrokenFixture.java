@@ -7,7 +7,7 @@ import org.junit.jupiter.api.extension.TestInstancePostProcessor;
 /** The reference store with a flaw, and short timeouts, because many clauses fail only by timing out. */
 final class BrokenFixture extends InMemoryFixture {
 
-    /** The configuration parameter that names what is broken. */
+    /** The configuration parameter that names the flaw. */
     static final String FLAW = "flaw";
 
     /** A contract to be run with a flaw. */
@@ -16,7 +16,7 @@ final class BrokenFixture extends InMemoryFixture {
     }
 
     /** Tells a contract which flaw it is run with. */
-    static final class BreaksIt implements TestInstancePostProcessor {
+    static final class FlawInjector implements TestInstancePostProcessor {
 
         @Override
         public void postProcessTestInstance(Object instance, ExtensionContext context) {

@@ -2,8 +2,8 @@ package io.distributedlock.testkit.contract;
 
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The contract of an engine over a backend that is broken on purpose. Not a test of its own: run by {@link ContractProofTest}. */
-@ExtendWith(BrokenFixture.BreaksIt.class)
+/** The manager contract on a deliberately broken backend. Runs only through {@link ContractProofTest}. */
+@ExtendWith(BrokenFixture.FlawInjector.class)
 class BrokenManagerContract extends LockManagerContract implements BrokenFixture.Breakable {
 
     private Flaw flaw;

@@ -45,15 +45,15 @@ class ContractProofTest {
     void findsAHandOffOfALostGrantAndNothingElse() {
         assertFails(
                 ofManagers(LockManagerContract.HandOffs.class),
-                Flaw.RENEWAL_WITHOUT_A_LOOK,
+                Flaw.RENEWAL_ALWAYS_SUCCEEDS,
                 Set.of("isNotOfALostGrant"));
     }
 
     @Test
-    void findsReadersBesideAWriterAndNothingElse() {
+    void findsReadersAlongsideAWriterAndNothingElse() {
         assertFails(
                 ofManagers(LockManagerContract.ReadWriteLocks.class),
-                Flaw.READER_BESIDE_WRITER,
+                Flaw.READER_ALONGSIDE_WRITER,
                 Set.of("hasOneWriter", "isTakenOnceByAGroup", "letsAWriterRead"));
     }
 
@@ -75,8 +75,8 @@ class ContractProofTest {
     }
 
     /**
-     * Clauses about time can go either way where many proofs share a busy machine, so those that did not go as expected
-     * are asked again, by themselves: the same eight times is no chance.
+     * Timing-dependent clauses can pass or fail by chance when many proofs share a busy machine. Clauses with an
+     * unexpected outcome are therefore rerun without the others: eight unexpected outcomes in a row are no accident.
      */
     private static void assertFails(DiscoverySelector clauses, Flaw flaw, Set<String> expected) {
         Map<DiscoverySelector, Outcome> outcomes = run(flaw, Set.of(clauses));

@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * Ways to break a backend, each seen in a released library or tempting to write, and the clauses that find it: those with a
- * question mark only by chance.
+ * Ways to break a backend, each either seen in a released library or an easy mistake, and the clauses that detect them.
+ * A question mark marks a clause that detects the flaw only by chance.
  */
 @SuppressWarnings("ImmutableEnumChecker") // stateless, and never changed later
 enum Flaw {
@@ -65,8 +65,8 @@ enum Flaw {
             "renewalAfterReleaseDoesNotRevive",
             "repliesInOrder",
             "takesTheLock"),
-    RENEWAL_WITHOUT_A_LOOK(
-            FlawedOwnership::renewalWithoutALook,
+    RENEWAL_ALWAYS_SUCCEEDS(
+            FlawedOwnership::renewalAlwaysSucceeds,
             "comparesTheToken",
             "isTakenFromAllHolders",
             "keepsItsOwnLease",
@@ -80,7 +80,7 @@ enum Flaw {
             "staysTaken",
             "takesTheLock"),
     RENEWAL_SHORTENS(FlawedOwnership::renewalShortens, "neverShortens"),
-    FORGETS_OTHERS_IN_A_BATCH(FlawedOwnership::forgetsOthersInABatch, "repliesInOrder"),
+    ONE_LOSS_FAILS_THE_BATCH(FlawedOwnership::oneLossFailsTheBatch, "repliesInOrder"),
     KEEP_IGNORED(FlawedOwnership::keepIgnored, "goesToAWaiter", "lockDelayOutlivesALoss", "staysTaken"),
     NOTES_WITHOUT_TOKEN_CHECK(
             FlawedOwnership::notesWithoutTokenCheck,
@@ -92,7 +92,7 @@ enum Flaw {
             "outlivesTheLock"),
     NAMES_COLLIDE(FlawedOwnership::namesCollide, "doNotCollide"),
     CLOSING_LEAVES_THE_QUEUE(FlawedOwnership::closingLeavesTheQueue, "closedClient"),
-    TRACES_OF_MANY_NAMES(FlawedOwnership::tracesOfManyNames, "manyNames"),
+    LEAKS_WITH_MANY_NAMES(FlawedOwnership::leaksWithManyNames, "manyNames"),
     RETRY_RAISES_THE_TOKEN(
             FlawedTokens::retryRaisesTheToken,
             "concurrently",
@@ -101,8 +101,8 @@ enum Flaw {
             "sameGrant",
             "whileWaiting"),
     RANGES_OVERLAP(FlawedTokens::rangesOverlap, "rangesDoNotOverlap"),
-    FORCED_RELEASE_FORGETS_THE_TOKEN(
-            FlawedTokens::forcedReleaseForgetsTheToken, "isTakenFromAllHolders", "ofAFreeLock", "takesTheLock"),
+    FORCED_RELEASE_RETURNS_A_STALE_TOKEN(
+            FlawedTokens::forcedReleaseReturnsAStaleToken, "isTakenFromAllHolders", "ofAFreeLock", "takesTheLock"),
     TOKENS_RESTART(
             FlawedTokens::tokensRestart,
             "excludesWritersUnderContention?",
@@ -133,7 +133,7 @@ enum Flaw {
             "showsAllHolders?",
             "showsWaiters?",
             "withdrawnQueue"),
-    TIME_OUT_LEAVES_THE_QUEUE_ENTRY(FlawedQueues::timeOutLeavesTheQueueEntry, "timedOutNeverWins", "timedOutQueue"),
+    TIMEOUT_LEAVES_THE_QUEUE_ENTRY(FlawedQueues::timeoutLeavesTheQueueEntry, "timedOutNeverWins", "timedOutQueue"),
     WAIT_TIME_CUT_SHORT(FlawedQueues::waitTimeCutShort, "honoursTheWaitTime"),
     WAIT_TIME_IGNORED(FlawedQueues::waitTimeIgnored, "honoursTheWaitTime", "timedOutNeverWins", "timedOutQueue"),
     ZERO_WAITS(
@@ -156,8 +156,8 @@ enum Flaw {
             "zeroDoesNotWait"),
     GRANTS_WHEN_CROWDED(FlawedQueues::grantsWhenCrowded, "excludesUnderContention"),
     QUEUE_JUMPING(FlawedQueues::queueJumping, "excludesUnderContention?", "isFair"),
-    READER_BESIDE_WRITER(
-            FlawedSharing::readerBesideWriter,
+    READER_ALONGSIDE_WRITER(
+            FlawedSharing::readerAlongsideWriter,
             "excludesWriters",
             "excludesWritersUnderContention?",
             "isKeptOutByAWriter",
@@ -184,18 +184,18 @@ enum Flaw {
             "getsThePermitOfADeadHolderBack",
             "keepsItsOwnLease",
             "secondReplyIsHonored?"),
-    TWO_PLACES_FOR_A_READER(FlawedSharing::twoPlacesForAReader, "hasOneEntryPerHolder"),
+    TWO_ENTRIES_FOR_A_READER(FlawedSharing::twoEntriesForAReader, "hasOneEntryPerHolder"),
     READERS_SLEEP_ON_WHEN_A_WRITER_GIVES_UP(
             FlawedSharing::readersSleepOnWhenAWriterGivesUp, "letsReadersPassAWithdrawnWriter"),
     FORCED_RELEASE_OF_ONE_READER(FlawedSharing::forcedReleaseOfOneReader, "isTakenFromAllHolders"),
-    LEASE_COUNTED_FROM_THE_ANSWER(
-            FlawedDeadlines::leaseCountedFromTheAnswer,
+    LEASE_COUNTED_FROM_THE_REPLY(
+            FlawedDeadlines::leaseCountedFromTheReply,
             "expiresBeforeTheNextGrant?",
             "isNotCountedFromTheHandOff",
             "isNotCountedFromTheReply",
             "isNotCountedFromTheReplyToALaterClaim"),
-    RENEWAL_COUNTED_FROM_THE_ANSWER(
-            FlawedDeadlines::renewalCountedFromTheAnswer,
+    RENEWAL_COUNTED_FROM_THE_REPLY(
+            FlawedDeadlines::renewalCountedFromTheReply,
             "isNotCountedFromTheReplyToABatch",
             "isNotCountedFromTheReplyToARenewal");
 

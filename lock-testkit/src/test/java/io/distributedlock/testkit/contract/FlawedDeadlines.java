@@ -12,7 +12,7 @@ final class FlawedDeadlines {
 
     private FlawedDeadlines() {}
 
-    static LockBackend leaseCountedFromTheAnswer(LockBackend backend) {
+    static LockBackend leaseCountedFromTheReply(LockBackend backend) {
         return new ForwardingBackend(backend) {
             @Override
             public CompletableFuture<Optional<LockGrant>> acquire(LockClaim claim) {
@@ -23,7 +23,7 @@ final class FlawedDeadlines {
         };
     }
 
-    static LockBackend renewalCountedFromTheAnswer(LockBackend backend) {
+    static LockBackend renewalCountedFromTheReply(LockBackend backend) {
         return new ForwardingBackend(backend) {
             @Override
             Renewal renew(LockGrant grant) {

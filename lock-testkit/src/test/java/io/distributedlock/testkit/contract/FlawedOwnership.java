@@ -56,7 +56,7 @@ final class FlawedOwnership {
         };
     }
 
-    static LockBackend renewalWithoutALook(LockBackend backend) {
+    static LockBackend renewalAlwaysSucceeds(LockBackend backend) {
         return new ForwardingBackend(backend) {
             @Override
             Renewal renew(LockGrant grant) {
@@ -81,7 +81,7 @@ final class FlawedOwnership {
         };
     }
 
-    static LockBackend forgetsOthersInABatch(LockBackend backend) {
+    static LockBackend oneLossFailsTheBatch(LockBackend backend) {
         return new ForwardingBackend(backend) {
             @Override
             public CompletableFuture<List<Renewal>> renew(List<LockGrant> grants) {
@@ -121,13 +121,13 @@ final class FlawedOwnership {
         };
     }
 
-    static LockBackend tracesOfManyNames(LockBackend backend) {
+    static LockBackend leaksWithManyNames(LockBackend backend) {
         Set<String> names = ConcurrentHashMap.newKeySet();
         return new ForwardingBackend(backend) {
             @Override
             public CompletableFuture<Optional<LockGrant>> acquire(LockClaim claim) {
                 names.add(claim.name());
-                // A few would disturb every clause.
+                // Leaks only after many names: a lower threshold would fail every clause.
                 if (names.size() == 150) {
                     store.acquire(named(claim, "trace", claim.holder())).join();
                 }

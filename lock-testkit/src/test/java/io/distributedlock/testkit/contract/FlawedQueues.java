@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Waits incorrectly, or grants a lock that is held. */
 final class FlawedQueues {
 
-    private static final Duration FOR_EVER = Duration.ofDays(1);
+    private static final Duration FOREVER = Duration.ofDays(1);
 
     private FlawedQueues() {}
 
@@ -21,33 +21,33 @@ final class FlawedQueues {
         return new ForwardingBackend(backend) {
             @Override
             public CompletableFuture<Optional<LockGrant>> acquire(LockClaim claim) {
-                CompletableFuture<Optional<LockGrant>> answer =
+                CompletableFuture<Optional<LockGrant>> reply =
                         super.acquire(claim).thenApply(granted -> granted);
-                waiting.put(claim.holder(), answer);
-                return answer;
+                waiting.put(claim.holder(), reply);
+                return reply;
             }
 
             @Override
             public CompletableFuture<Boolean> release(LockClaim claim, Duration keep) {
-                CompletableFuture<Optional<LockGrant>> answer = waiting.get(claim.holder());
-                return answer != null && answer.complete(Optional.empty())
+                CompletableFuture<Optional<LockGrant>> reply = waiting.get(claim.holder());
+                return reply != null && reply.complete(Optional.empty())
                         ? CompletableFuture.completedFuture(false)
                         : super.release(claim, keep);
             }
         };
     }
 
-    static LockBackend timeOutLeavesTheQueueEntry(LockBackend backend) {
+    static LockBackend timeoutLeavesTheQueueEntry(LockBackend backend) {
         return new ForwardingBackend(backend) {
             @Override
             public CompletableFuture<Optional<LockGrant>> acquire(LockClaim claim) {
                 if (claim.waitTime().isZero()) {
                     return super.acquire(claim);
                 }
-                CompletableFuture<Optional<LockGrant>> answer =
-                        super.acquire(claim.withWaitTime(FOR_EVER)).thenApply(granted -> granted);
-                in(claim.waitTime()).execute(() -> answer.complete(Optional.empty()));
-                return answer;
+                CompletableFuture<Optional<LockGrant>> reply =
+                        super.acquire(claim.withWaitTime(FOREVER)).thenApply(granted -> granted);
+                in(claim.waitTime()).execute(() -> reply.complete(Optional.empty()));
+                return reply;
             }
         };
     }
@@ -66,12 +66,12 @@ final class FlawedQueues {
         return new ForwardingBackend(backend) {
             @Override
             public CompletableFuture<Optional<LockGrant>> acquire(LockClaim claim) {
-                CompletableFuture<Optional<LockGrant>> answer = super.acquire(claim);
-                if (claim.waitTime().isZero() || answer.isDone()) {
-                    return answer;
+                CompletableFuture<Optional<LockGrant>> reply = super.acquire(claim);
+                if (claim.waitTime().isZero() || reply.isDone()) {
+                    return reply;
                 }
                 // The waiter is not notified: it polls again when its wait time has elapsed.
-                return answer.thenCompose(granted -> granted.isEmpty()
+                return reply.thenCompose(granted -> granted.isEmpty()
                         ? CompletableFuture.completedFuture(granted)
                         : CompletableFuture.supplyAsync(() -> granted, in(claim.waitTime())));
             }
@@ -91,7 +91,7 @@ final class FlawedQueues {
         return new ForwardingBackend(backend) {
             @Override
             public CompletableFuture<Optional<LockGrant>> acquire(LockClaim claim) {
-                return super.acquire(claim.waitTime().isZero() ? claim : claim.withWaitTime(FOR_EVER));
+                return super.acquire(claim.waitTime().isZero() ? claim : claim.withWaitTime(FOREVER));
             }
         };
     }
@@ -100,7 +100,7 @@ final class FlawedQueues {
         return new ForwardingBackend(backend) {
             @Override
             public CompletableFuture<Optional<LockGrant>> acquire(LockClaim claim) {
-                return super.acquire(claim.waitTime().isZero() ? claim.withWaitTime(FOR_EVER) : claim);
+                return super.acquire(claim.waitTime().isZero() ? claim.withWaitTime(FOREVER) : claim);
             }
         };
     }
@@ -134,10 +134,10 @@ final class FlawedQueues {
             @Override
             public CompletableFuture<Optional<LockGrant>> acquire(LockClaim claim) {
                 int before = store.inspect(claim.name()).join().waiters().size();
-                CompletableFuture<Optional<LockGrant>> answer = super.acquire(claim);
-                if (before == 1 && !answer.isDone()) {
+                CompletableFuture<Optional<LockGrant>> reply = super.acquire(claim);
+                if (before == 1 && !reply.isDone()) {
                     second.put(claim.name(), claim);
-                    return answer.thenCompose(granted -> {
+                    return reply.thenCompose(granted -> {
                         CompletableFuture<Optional<LockGrant>> later = jumped.remove(claim.holder());
                         return later == null ? CompletableFuture.completedFuture(granted) : later;
                     });
@@ -149,7 +149,7 @@ final class FlawedQueues {
                     store.release(victim, Duration.ZERO).join();
                     store.acquire(victim).thenAccept(later::complete);
                 }
-                return answer;
+                return reply;
             }
         };
     }

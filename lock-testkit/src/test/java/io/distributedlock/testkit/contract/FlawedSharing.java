@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Miscounts shared holders, or admits them when it must not. */
 final class FlawedSharing {
 
-    /** Names of locks whose writer gave up; both clients know them. */
+    /** The names of locks whose writer gave up. Static, so that both clients share them. */
     private static final Set<String> ABANDONED = ConcurrentHashMap.newKeySet();
 
     private FlawedSharing() {}
@@ -26,11 +26,11 @@ final class FlawedSharing {
     }
 
     /** Diverts some claims to a separate lock in the store. */
-    private abstract static class Apart extends ForwardingBackend {
+    private abstract static class Diverting extends ForwardingBackend {
 
         private final Map<String, String> names = new ConcurrentHashMap<>();
 
-        Apart(LockBackend store) {
+        Diverting(LockBackend store) {
             super(store);
         }
 
@@ -63,8 +63,8 @@ final class FlawedSharing {
         }
     }
 
-    static LockBackend readerBesideWriter(LockBackend backend) {
-        return new Apart(backend) {
+    static LockBackend readerAlongsideWriter(LockBackend backend) {
+        return new Diverting(backend) {
             @Override
             String nameFor(LockClaim claim) {
                 boolean isWritten = holderOf(claim.name())
@@ -76,7 +76,7 @@ final class FlawedSharing {
     }
 
     static LockBackend readerPassesAWaitingWriter(LockBackend backend) {
-        return new Apart(backend) {
+        return new Diverting(backend) {
             @Override
             String nameFor(LockClaim claim) {
                 LockInfo info = store.inspect(claim.name()).join();
@@ -88,7 +88,7 @@ final class FlawedSharing {
 
     static LockBackend permitsCountedPerClient(LockBackend backend) {
         String client = "'" + System.identityHashCode(backend);
-        return new Apart(backend) {
+        return new Diverting(backend) {
             @Override
             String nameFor(LockClaim claim) {
                 return claim.permits() > 0 ? claim.name() + client : claim.name();
@@ -110,7 +110,7 @@ final class FlawedSharing {
         };
     }
 
-    /** As with one expiry for the whole lock, which only grows. */
+    /** Simulates a single expiry time for the whole lock, which only ever increases. */
     static LockBackend readersLiveAsLongAsTheLongestLease(LockBackend backend) {
         return new ForwardingBackend(backend) {
             @Override
@@ -123,12 +123,12 @@ final class FlawedSharing {
         };
     }
 
-    static LockBackend twoPlacesForAReader(LockBackend backend) {
-        Set<String> asked = ConcurrentHashMap.newKeySet();
+    static LockBackend twoEntriesForAReader(LockBackend backend) {
+        Set<String> seen = ConcurrentHashMap.newKeySet();
         return new ForwardingBackend(backend) {
             @Override
             public CompletableFuture<Optional<LockGrant>> acquire(LockClaim claim) {
-                boolean again = isShared(claim) && !asked.add(claim.holder());
+                boolean again = isShared(claim) && !seen.add(claim.holder());
                 return again ? super.acquire(named(claim, claim.name(), claim.holder() + "'")) : super.acquire(claim);
             }
         };
@@ -138,10 +138,10 @@ final class FlawedSharing {
         return new ForwardingBackend(backend) {
             @Override
             public CompletableFuture<Optional<LockGrant>> acquire(LockClaim claim) {
-                CompletableFuture<Optional<LockGrant>> answer = super.acquire(claim);
-                return answer.isDone() || !isShared(claim)
-                        ? answer
-                        : answer.thenCompose(granted -> ABANDONED.contains(claim.name())
+                CompletableFuture<Optional<LockGrant>> reply = super.acquire(claim);
+                return reply.isDone() || !isShared(claim)
+                        ? reply
+                        : reply.thenCompose(granted -> ABANDONED.contains(claim.name())
                                 ? CompletableFuture.supplyAsync(() -> granted, in(claim.waitTime()))
                                 : CompletableFuture.completedFuture(granted));
             }

@@ -13,21 +13,21 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Issues tokens that do not order grants. */
 final class FlawedTokens {
 
-    /** By name; both clients forget together. */
+    /** Keyed by lock name. Static, so that the tokens of both clients restart together. */
     private static final Map<String, Long> UNRELEASED = new ConcurrentHashMap<>();
 
-    private static final Map<String, Long> FORGOTTEN = new ConcurrentHashMap<>();
+    private static final Map<String, Long> OFFSETS = new ConcurrentHashMap<>();
 
     private FlawedTokens() {}
 
     static LockBackend retryRaisesTheToken(LockBackend backend) {
-        Map<String, Long> asked = new ConcurrentHashMap<>();
+        Map<String, Long> attempts = new ConcurrentHashMap<>();
         return new ForwardingBackend(backend) {
             @Override
             public CompletableFuture<Optional<LockGrant>> acquire(LockClaim claim) {
                 return super.acquire(claim)
                         .thenApply(granted -> granted.map(grant ->
-                                withToken(grant, grant.token() + asked.merge(claim.holder(), 1L, Long::sum) - 1)));
+                                withToken(grant, grant.token() + attempts.merge(claim.holder(), 1L, Long::sum) - 1)));
             }
         };
     }
@@ -43,7 +43,7 @@ final class FlawedTokens {
         };
     }
 
-    static LockBackend forcedReleaseForgetsTheToken(LockBackend backend) {
+    static LockBackend forcedReleaseReturnsAStaleToken(LockBackend backend) {
         return new ForwardingBackend(backend) {
             @Override
             public CompletableFuture<Long> forceRelease(String name) {
@@ -63,15 +63,15 @@ final class FlawedTokens {
                 String name = grant.claim().name();
                 Long unreleased = UNRELEASED.put(name, grant.token());
                 if (unreleased != null && unreleased != grant.token()) {
-                    FORGOTTEN.put(name, grant.token() - 1);
+                    OFFSETS.put(name, grant.token() - 1);
                 }
-                return withToken(grant, grant.token() - FORGOTTEN.getOrDefault(name, 0L));
+                return withToken(grant, grant.token() - OFFSETS.getOrDefault(name, 0L));
             }
 
             @Override
             Renewal renew(LockGrant grant) {
-                long forgotten = FORGOTTEN.getOrDefault(grant.claim().name(), 0L);
-                return super.renew(withToken(grant, grant.token() + forgotten));
+                long offset = OFFSETS.getOrDefault(grant.claim().name(), 0L);
+                return super.renew(withToken(grant, grant.token() + offset));
             }
 
             @Override

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/** Changes nothing. Each subclass breaks one thing. */
+/** Delegates every call unchanged. Each subclass adds one flaw. */
 class ForwardingBackend extends ForwardingLockBackend {
 
     final LockBackend store;

@@ -9,7 +9,7 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** The reference store. A subclass breaks it by what it wraps around the clients. */
+/** The reference store. A subclass adds a flaw by wrapping the clients. */
 class InMemoryFixture implements BackendFixture {
 
     final InMemoryLockBackend store = new InMemoryLockBackend();
@@ -21,7 +21,7 @@ class InMemoryFixture implements BackendFixture {
         this(UnaryOperator.identity());
     }
 
-    /** Replies to the first client can be delayed, as seen by its wrappers. */
+    /** Replies to the first client are delayed inside the wrapper, so the wrapper sees the delay. */
     InMemoryFixture(UnaryOperator<LockBackend> wrapper) {
         one = new FaultyLockBackend(store);
         wrappedOne = wrapper.apply(one);
