@@ -10,7 +10,7 @@ class HolderInfoTests {
     private static final String TRACEPARENT = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
 
     @Test
-    void storesReturnAllOfIt() {
+    void encodingPreservesAllFields() {
         HolderInfo info = new HolderInfo(
                 "shop & co", "host:1", "exec 7", Map.of("a=b", "holder-1", "traceparent", "holder-2"), TRACEPARENT);
         assertThat(info.encoded()).isASCII().doesNotContain(" ");

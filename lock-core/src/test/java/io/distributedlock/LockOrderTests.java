@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
-/** Two calls that take the same locks in opposite orders can wait for each other, though they have not yet. */
+/** Two calls that acquire the same locks in opposite orders can deadlock, even if they have not done so yet. */
 @Isolated("it reads the log")
 class LockOrderTests {
 
@@ -46,7 +46,7 @@ class LockOrderTests {
     }
 
     @Test
-    void oppositeOrdersAreLoggedOnceWithBothPlaces() {
+    void oppositeOrdersAreLoggedOnceWithBothCodeLocations() {
         take(declared("order:", 1), declared("stock:", 1));
         take(declared("order:", 2), declared("stock:", 2));
         assertThat(log.list).isEmpty();

@@ -20,7 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** Listeners, decorators and stores that have only the methods of the first snapshots. */
+/** Listeners, decorators and backends that implement only the methods of the earliest API. */
 @SuppressWarnings("deprecation")
 class EarlierProgramTests {
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Instances over one store in memory, on real time. */
+/** Several instances on one in-memory store, in real time. */
 class LeaderElectionTests {
 
     private static final String ROLE = "billing";
@@ -26,12 +26,12 @@ class LeaderElectionTests {
     private final InMemoryLockBackend store = new InMemoryLockBackend();
     private final List<Instance> instances = new ArrayList<>();
 
-    /** One instance, and what its listener heard. */
+    /** One instance, and the events that its listener received. */
     private static final class Instance implements LeaderElection.Listener {
 
         private final LockEngine locks;
         private final LeaderElection election;
-        private final List<String> heard = new CopyOnWriteArrayList<>();
+        private final List<String> events = new CopyOnWriteArrayList<>();
 
         Instance(InMemoryLockBackend store, Duration leaseTime) {
             locks = LockEngine.builder(store.anotherClient())
@@ -43,13 +43,13 @@ class LeaderElectionTests {
 
         @Override
         public void granted(String role, Lease leadership) {
-            heard.add("granted");
+            events.add("granted");
             throw new IllegalStateException("This listener fails, and the leadership goes on");
         }
 
         @Override
         public void revoked(String role, Lease leadership) {
-            heard.add("revoked");
+            events.add("revoked");
         }
 
         boolean leads() {
@@ -65,14 +65,14 @@ class LeaderElectionTests {
     private Instance candidate() {
         Instance instance = new Instance(store, Duration.ofMinutes(1));
         instances.add(instance);
-        int before = places();
+        int before = claimCount();
         instance.election.start();
-        await().until(() -> places() > before);
+        await().until(() -> claimCount() > before);
         return instance;
     }
 
-    /** The leader and all who wait. */
-    private int places() {
+    /** Counts the leader and all waiting candidates. */
+    private int claimCount() {
         var lock = store.inspect("leader:" + ROLE).join();
         return lock.holders().size() + lock.waiters().size();
     }
@@ -100,8 +100,8 @@ class LeaderElectionTests {
         third.election.stepDown(ROLE);
         await().until(first::leads);
 
-        assertThat(first.heard).containsExactly("granted", "revoked", "granted");
-        assertThat(second.heard).containsExactly("granted", "revoked");
+        assertThat(first.events).containsExactly("granted", "revoked", "granted");
+        assertThat(second.events).containsExactly("granted", "revoked");
     }
 
     @Test
@@ -111,7 +111,7 @@ class LeaderElectionTests {
 
         alone.election.stepDown(ROLE);
 
-        await().until(() -> alone.heard.size() == 3);
+        await().until(() -> alone.events.size() == 3);
         assertThat(alone.leads()).isTrue();
     }
 
@@ -123,13 +123,13 @@ class LeaderElectionTests {
 
         second.election.close();
 
-        assertThat(second.heard).isEmpty();
-        assertThat(third.heard).isEmpty();
+        assertThat(second.events).isEmpty();
+        assertThat(third.events).isEmpty();
         assertThat(first.leads()).isTrue();
         first.election.close();
         await().until(third::leads);
-        assertThat(first.heard).containsExactly("granted", "revoked");
-        assertThat(second.heard).isEmpty();
+        assertThat(first.events).containsExactly("granted", "revoked");
+        assertThat(second.events).isEmpty();
     }
 
     @Test
@@ -141,9 +141,9 @@ class LeaderElectionTests {
 
         store.forceRelease("leader:" + ROLE).join();
 
-        // A stall may cost the short lease again, which adds further events.
-        await().until(() -> shortLived.heard.size() >= 3 && shortLived.leads());
-        assertThat(shortLived.heard).startsWith("granted", "revoked", "granted");
+        // A stall may make the short lease expire again, which adds more events.
+        await().until(() -> shortLived.events.size() >= 3 && shortLived.leads());
+        assertThat(shortLived.events).startsWith("granted", "revoked", "granted");
     }
 
     @Test
@@ -158,7 +158,7 @@ class LeaderElectionTests {
         instance.election.start();
 
         await().until(instance::leads);
-        assertThat(places()).isEqualTo(1);
+        assertThat(claimCount()).isEqualTo(1);
     }
 
     @Test
@@ -215,7 +215,7 @@ class LeaderElectionTests {
 
         assertThatThrownBy(() -> leader.election.runIfLeader(ROLE, () -> {
                     store.forceRelease("leader:" + ROLE).join();
-                    await().until(() -> leader.heard.contains("revoked"));
+                    await().until(() -> leader.events.contains("revoked"));
                 }))
                 .isInstanceOf(LockLostException.class);
     }

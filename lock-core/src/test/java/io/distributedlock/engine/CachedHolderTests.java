@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** The store is asked who has a lock when a wait for it is about to end. */
+/** The engine looks up the holder of a lock in the store shortly before a wait for that lock times out. */
 class CachedHolderTests extends EngineFixture {
 
     private final AtomicInteger inspections = new AtomicInteger();
@@ -63,12 +63,12 @@ class CachedHolderTests extends EngineFixture {
     }
 
     @Test
-    void aCallerIsRefusedInTimeWhileTheStoreIsAskedForALaterOne() {
+    void aCallerIsRefusedInTimeDuringTheLookupForALaterOne() {
         Lease held = other.acquire(order);
         backend.delay(time, ofMillis(20));
-        CompletableFuture<Lease> first = engine.acquireAsync(order.waitTime(ofMillis(100))); // asks after 50 ms
+        CompletableFuture<Lease> first = engine.acquireAsync(order.waitTime(ofMillis(100))); // lookup at 50 ms
         time.pass(ofMillis(60));
-        CompletableFuture<Lease> later = engine.acquireAsync(order.waitTime(ofMillis(60))); // asks after 90 ms
+        CompletableFuture<Lease> later = engine.acquireAsync(order.waitTime(ofMillis(60))); // lookup at 90 ms
         time.pass(ofMillis(40));
         assertThat(first).isCompletedExceptionally();
         time.pass(ofMillis(20));

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A listener that has another one for each call. */
+/** Tests a listener that returns a separate listener for each call. */
 class CallListenerTests extends EngineFixture {
 
     private final List<String> events = new ArrayList<>();
@@ -154,7 +154,7 @@ class CallListenerTests extends EngineFixture {
     }
 
     @Test
-    void reEntryIsNoCallOfItsOwn() {
+    void reentryIsNotASeparateCall() {
         try (var outer = traced.acquire(order);
                 var inner = traced.acquire(order)) {
             assertThat(inner.fencingToken()).isEqualTo(outer.fencingToken());

@@ -24,18 +24,18 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What applications hang on futures, on real threads. */
+/** Callbacks that applications attach to futures, on real threads. */
 class CallbackTests {
 
     private static final int MANY = 80;
 
-    private final CountDownLatch mayGoOn = new CountDownLatch(1);
+    private final CountDownLatch mayProceed = new CountDownLatch(1);
     private final InMemoryLockBackend store = new InMemoryLockBackend();
     private final LockEngine engine = LockEngine.builder(store).build();
 
     @AfterEach
     void nothingIsLeft() {
-        mayGoOn.countDown();
+        mayProceed.countDown();
         engine.close();
         assertThat(engine.queueCount()).isZero();
     }
@@ -66,16 +66,16 @@ class CallbackTests {
         Lease losing =
                 engine.acquireAsync(request("losing").maxHoldTime(ofSeconds(1))).join();
         CompletableFuture<Void> blocked = eachGranted(engine::acquireAsync, lease -> {
-            await(mayGoOn);
+            await(mayProceed);
             lease.close();
         });
 
         assertThat(engine.acquireAsync(request("free")).thenCompose(Lease::releaseAsync))
-                .as("an answer")
+                .as("a reply")
                 .succeedsWithin(ofSeconds(20))
                 .isEqualTo(ReleaseOutcome.RELEASED);
         assertThat(engine.acquireAsync(request("taken").waitTime(ofMillis(50))))
-                .as("a time-out")
+                .as("a timeout")
                 .failsWithin(ofSeconds(20))
                 .withThrowableThat()
                 .withCauseInstanceOf(LockNotAcquiredException.class);
@@ -85,7 +85,7 @@ class CallbackTests {
                 .isEqualTo(LossReason.MAX_HOLD_TIME);
 
         assertThat(blocked).isNotDone();
-        mayGoOn.countDown();
+        mayProceed.countDown();
         assertThat(blocked).succeedsWithin(ofSeconds(20));
         losing.close();
         taken.close();
@@ -98,9 +98,9 @@ class CallbackTests {
         List<Lease> leases = losing(engine);
         leases.forEach(lease -> lease.lost().thenRun(() -> {
             lost.countDown();
-            // After a stall the lease is lost already, and the callback runs in the test.
+            // After a stall, the lease is already lost and the callback runs on the test's thread.
             if (!Thread.currentThread().equals(test)) {
-                await(mayGoOn);
+                await(mayProceed);
             }
         }));
         assertThat(CompletableFuture.runAsync(() -> await(lost))).succeedsWithin(ofSeconds(20));
@@ -112,7 +112,7 @@ class CallbackTests {
         LockListener blocking = new LockListener() {
             @Override
             public void lost(LeaseInfo lease, LossReason reason, Duration late) {
-                await(mayGoOn);
+                await(mayProceed);
             }
         };
         try (LockEngine listened = LockEngine.builder(store)
@@ -125,7 +125,7 @@ class CallbackTests {
                     .succeedsWithin(ofSeconds(20));
             assertThat(listened.acquireAsync(request("free")).thenCompose(Lease::releaseAsync))
                     .succeedsWithin(ofSeconds(20));
-            mayGoOn.countDown();
+            mayProceed.countDown();
         }
     }
 
@@ -136,7 +136,7 @@ class CallbackTests {
                 .toList();
     }
 
-    /** All callbacks run on the engine's threads: a future that is complete already would run them here. */
+    /** Runs all callbacks on the engine's threads. An already completed future would run them on the test's thread. */
     private <L> CompletableFuture<Void> eachGranted(
             Function<LockRequest, CompletableFuture<L>> claim, Consumer<L> callback) {
         List<LockRequest> requests =

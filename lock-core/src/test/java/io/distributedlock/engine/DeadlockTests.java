@@ -31,7 +31,7 @@ class DeadlockTests extends EngineFixture {
         return LockRequest.of(name).waitTime(ofMinutes(1));
     }
 
-    /** A call that has its locks. */
+    /** A call that has acquired its locks. */
     private record Call(LockEngine engine, LockCall call) {
 
         static Call with(LockEngine engine, LockRequest... locks) {
@@ -52,7 +52,7 @@ class DeadlockTests extends EngineFixture {
     }
 
     @Test
-    void theLastOfTwoCallsThatWaitForEachOtherIsEnded() {
+    void theLaterOfTwoCallsThatWaitForEachOtherFails() {
         Call one = Call.with(engine, want("a"));
         Call two = Call.with(third, want("b"));
         CompletableFuture<LeaseGroup> first = one.takes(want("b"));
@@ -75,7 +75,7 @@ class DeadlockTests extends EngineFixture {
     }
 
     @Test
-    void oneOfThreeCallsInACircleIsEnded() {
+    void oneOfThreeCallsInACycleFails() {
         Call one = Call.with(engine, want("a"));
         Call two = Call.with(other, want("b"));
         Call three = Call.with(third, want("c"));
@@ -98,7 +98,7 @@ class DeadlockTests extends EngineFixture {
     }
 
     @Test
-    void callsThatWaitInALineGoOn() {
+    void callsThatWaitInAChainKeepWaiting() {
         Call one = Call.with(engine, want("a"));
         Call two = Call.with(other, want("b"));
         CompletableFuture<LeaseGroup> toA = two.takes(want("a"));
@@ -137,7 +137,7 @@ class DeadlockTests extends EngineFixture {
     }
 
     @Test
-    void readerBehindAWriterThatWaitsForItsFriendIsPartOfTheCircle() {
+    void readerQueuedBehindAWriterThatWaitsForAnotherReaderIsPartOfTheCycle() {
         Call reader = Call.with(engine, want("page").shared());
         Call late = Call.with(third, want("b"));
         CompletableFuture<LeaseGroup> writer =
@@ -156,8 +156,8 @@ class DeadlockTests extends EngineFixture {
     }
 
     @Test
-    void searchThatFailsIsRepeated() {
-        backend.inspecting = answer -> CompletableFuture.failedFuture(new IllegalStateException("Connection refused"));
+    void failedDeadlockSearchIsRetried() {
+        backend.inspecting = reply -> CompletableFuture.failedFuture(new IllegalStateException("Connection refused"));
         Call two = Call.with(other, want("b"));
         Call one = Call.with(engine, want("a"));
         CompletableFuture<LeaseGroup> first = two.takes(want("a"));
@@ -166,7 +166,7 @@ class DeadlockTests extends EngineFixture {
         time.pass(ofSeconds(5));
         assertThat(last).isNotDone();
 
-        backend.inspecting = answer -> answer;
+        backend.inspecting = reply -> reply;
         time.pass(ofSeconds(4));
 
         assertThat(last).isCompletedExceptionally();

@@ -8,7 +8,10 @@ import io.distributedlock.LockRequest;
 import io.distributedlock.memory.InMemoryLockBackend;
 import org.junit.jupiter.api.AfterEach;
 
-/** The engine on virtual time over a store in memory. Callers that wait use futures, so that the test's thread moves time. */
+/**
+ * An engine on virtual time with an in-memory store. Waiting callers use futures, so that the test's thread is free to
+ * advance the time.
+ */
 abstract class EngineFixture {
 
     final ManualTime time = new ManualTime();

@@ -22,20 +22,20 @@ class ExtensionTests extends EngineFixture {
     private final LockRequest aMinute = order.maxHoldTime(ofMinutes(1));
 
     private void isLostIn(Lease lease, Duration left) {
-        moveOn(left.minusMillis(1));
+        advance(left.minusMillis(1));
         assertThat(lease.isHeld()).isTrue();
-        moveOn(ofMillis(1));
+        advance(ofMillis(1));
         assertThat(lease.lost()).isCompletedWithValue(LossReason.MAX_HOLD_TIME);
     }
 
-    private void moveOn(Duration toPass) {
+    private void advance(Duration toPass) {
         time.pass(toPass);
     }
 
     @Test
     void extendedLeaseIsHeldForThatTimeFromNow() {
         try (Lease lease = engine.acquire(aMinute)) {
-            moveOn(ofSeconds(50));
+            advance(ofSeconds(50));
             lease.extend(ofMinutes(5));
             isLostIn(lease, ofMinutes(5));
         }
@@ -45,7 +45,7 @@ class ExtensionTests extends EngineFixture {
     void leaseCanBeExtendedAgain() {
         try (Lease lease = engine.acquire(aMinute)) {
             lease.extend(ofMinutes(2));
-            moveOn(ofMinutes(1));
+            advance(ofMinutes(1));
             lease.extend(ofMinutes(2));
             isLostIn(lease, ofMinutes(2));
         }
@@ -65,7 +65,7 @@ class ExtensionTests extends EngineFixture {
     void extensionSetsNoMaximumWhereThereWasNone() {
         try (Lease lease = engine.acquire(order)) {
             lease.extend(ofSeconds(1));
-            moveOn(ofMinutes(30));
+            advance(ofMinutes(30));
             assertThat(lease.isHeld()).isTrue();
         }
     }
@@ -84,7 +84,7 @@ class ExtensionTests extends EngineFixture {
     void furtherHandleDoesNotShortenAnExtension() {
         try (Lease outer = engine.acquire(aMinute)) {
             outer.extend(ofMinutes(10));
-            moveOn(ofMinutes(5));
+            advance(ofMinutes(5));
             engine.acquire(aMinute).close();
             isLostIn(outer, ofMinutes(5));
         }
@@ -144,7 +144,7 @@ class ExtensionTests extends EngineFixture {
     void groupWithALostLeaseExtendsNone() {
         LockRequest another = LockRequest.of("zebra").maxHoldTime(ofSeconds(30));
         try (LeaseGroup group = engine.acquireAll(List.of(aMinute, another))) {
-            moveOn(ofSeconds(30));
+            advance(ofSeconds(30));
             assertThatThrownBy(() -> group.extend(ofMinutes(3))).isInstanceOf(LockLostException.class);
             isLostIn(group.leases().get(0), ofSeconds(30));
         }

@@ -16,25 +16,25 @@ import org.junit.jupiter.api.Test;
 class FailingStoreTests extends EngineFixture {
 
     @Test
-    void failedClaimIsRepeatedWithTheSameHolder() {
-        backend.line = Line.ANSWERS_LOST;
-        CompletableFuture<Lease> asked = engine.acquireAsync(order);
+    void failedClaimIsRetriedWithTheSameHolder() {
+        backend.line = Line.REPLIES_LOST;
+        CompletableFuture<Lease> acquiring = engine.acquireAsync(order);
         time.pass(ofMillis(100));
         backend.line = Line.UP;
         time.pass(ofSeconds(1));
-        assertThat(asked).isCompleted();
+        assertThat(acquiring).isCompleted();
         assertThat(backend.acquires).hasSizeGreaterThan(1);
         assertThat(backend.acquires.stream().map(claim -> claim.holder()).distinct())
                 .hasSize(1);
-        asked.join().close();
+        acquiring.join().close();
     }
 
     @Test
     void waitEndsWithTheCauseWhenTheStoreIsDown() {
         backend.line = Line.DOWN;
-        CompletableFuture<Lease> asked = engine.acquireAsync(order.waitTime(ofSeconds(2)));
+        CompletableFuture<Lease> acquiring = engine.acquireAsync(order.waitTime(ofSeconds(2)));
         time.pass(ofSeconds(3));
-        assertThatThrownBy(asked::join)
+        assertThatThrownBy(acquiring::join)
                 .hasCauseInstanceOf(LockBackendException.class)
                 .hasMessageContaining("order:42")
                 .hasMessageContaining("Test store at nowhere:1")
@@ -44,11 +44,11 @@ class FailingStoreTests extends EngineFixture {
 
     @Test
     void ownUnconfirmedGrantDoesNotCountAsAnotherHolder() {
-        backend.inspecting = unanswered -> store.inspect("order:42");
-        backend.line = Line.ANSWERS_LOST;
-        CompletableFuture<Lease> asked = engine.acquireAsync(order.waitTime(ofSeconds(2)));
+        backend.inspecting = lostReply -> store.inspect("order:42");
+        backend.line = Line.REPLIES_LOST;
+        CompletableFuture<Lease> acquiring = engine.acquireAsync(order.waitTime(ofSeconds(2)));
         time.pass(ofSeconds(3));
-        assertThatThrownBy(asked::join)
+        assertThatThrownBy(acquiring::join)
                 .hasCauseInstanceOf(LockBackendException.class)
                 .hasMessageContaining("Connection reset");
         backend.line = Line.UP;
@@ -57,11 +57,11 @@ class FailingStoreTests extends EngineFixture {
     @Test
     void callerThatDoesNotWaitGivesTheStoreThreeSeconds() {
         backend.line = Line.DOWN;
-        CompletableFuture<Lease> asked = engine.acquireAsync(order.waitTime(ZERO));
+        CompletableFuture<Lease> acquiring = engine.acquireAsync(order.waitTime(ZERO));
         time.pass(ofMillis(2_900));
-        assertThat(asked).isNotDone();
+        assertThat(acquiring).isNotDone();
         time.pass(ofMillis(100));
-        assertThatThrownBy(asked::join)
+        assertThatThrownBy(acquiring::join)
                 .hasCauseInstanceOf(LockBackendException.class)
                 .hasMessageContaining("Connection refused");
         backend.line = Line.UP;
@@ -70,31 +70,31 @@ class FailingStoreTests extends EngineFixture {
     @Test
     void callerThatDoesNotWaitGetsTheLockOfAStoreThatIsBackWithinThreeSeconds() {
         backend.line = Line.DOWN;
-        CompletableFuture<Lease> asked = engine.acquireAsync(order.waitTime(ZERO));
+        CompletableFuture<Lease> acquiring = engine.acquireAsync(order.waitTime(ZERO));
         time.pass(Duration.ofSeconds(2));
         backend.line = Line.UP;
         time.pass(ofMillis(900));
-        assertThat(asked).isCompleted();
-        asked.join().close();
+        assertThat(acquiring).isCompleted();
+        acquiring.join().close();
     }
 
     @Test
     void unconfirmedGrantIsReleased() {
-        backend.line = Line.ANSWERS_LOST;
-        CompletableFuture<Lease> asked = engine.acquireAsync(order.waitTime(ZERO));
+        backend.line = Line.REPLIES_LOST;
+        CompletableFuture<Lease> acquiring = engine.acquireAsync(order.waitTime(ZERO));
         time.pass(ofSeconds(3));
-        assertThatThrownBy(asked::join).hasCauseInstanceOf(LockBackendException.class);
+        assertThatThrownBy(acquiring::join).hasCauseInstanceOf(LockBackendException.class);
         backend.line = Line.UP;
         time.pass(ofSeconds(2));
         other.acquire(order).close();
     }
 
     @Test
-    void silentStoreDoesNotCountAsATakenLock() {
-        backend.line = Line.DEAF;
-        CompletableFuture<Lease> asked = engine.acquireAsync(order.waitTime(ofSeconds(2)));
+    void unresponsiveStoreDoesNotCountAsATakenLock() {
+        backend.line = Line.UNRESPONSIVE;
+        CompletableFuture<Lease> acquiring = engine.acquireAsync(order.waitTime(ofSeconds(2)));
         time.pass(ofSeconds(3));
-        assertThatThrownBy(asked::join).hasCauseInstanceOf(LockBackendException.class);
+        assertThatThrownBy(acquiring::join).hasCauseInstanceOf(LockBackendException.class);
         backend.line = Line.UP;
     }
 }

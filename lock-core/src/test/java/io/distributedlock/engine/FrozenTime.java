@@ -7,7 +7,7 @@ import java.util.concurrent.Delayed;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
-/** A timer of a world in which no time passes: takes tasks of any thread, and never runs one. */
+/** A timer for which time stands still: accepts tasks from any thread, and never runs them. */
 public final class FrozenTime extends TestTimer {
 
     EngineClock clock() {

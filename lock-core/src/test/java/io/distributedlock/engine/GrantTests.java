@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Setting a timer wakes a thread, and no caller should wait for that. */
+/** Setting a timer wakes a thread, which must not delay a caller's grant. */
 class GrantTests {
 
     private final ManualTime time = new ManualTime();
@@ -59,7 +59,7 @@ class GrantTests {
 
         assertThat(timersSetWhenGranted).isEqualTo(timersSetBefore);
         assertThat(time.timersSet() - timersSetBefore)
-                .as("for its renewal, for pauses, and for the claim of the next")
+                .as("for its renewal, for pauses, and for the next caller's claim")
                 .isEqualTo(3);
         here.join().close();
         next.join().close();

@@ -68,9 +68,10 @@ class InterruptTests {
     @Test
     void interruptedThreadWaitsAtMostTwoSecondsForARelease() {
         SwitchableBackend backend = new SwitchableBackend(store);
-        LockEngine silent = LockEngine.builder(backend).build(); // never closed, which would wait for the release again
-        Lease lease = silent.acquire(request);
-        backend.line = SwitchableBackend.Line.DEAF;
+        LockEngine unresponsive =
+                LockEngine.builder(backend).build(); // not closed: close() would wait for the release too
+        Lease lease = unresponsive.acquire(request);
+        backend.line = SwitchableBackend.Line.UNRESPONSIVE;
         Thread.currentThread().interrupt();
         assertThat(lease.release()).isEqualTo(ReleaseOutcome.UNKNOWN);
         assertThat(Thread.interrupted()).isTrue();

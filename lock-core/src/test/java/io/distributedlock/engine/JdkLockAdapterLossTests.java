@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@SuppressWarnings("LockNotBeforeTry") // locked and unlocked step by step, to see what others can do in between
+@SuppressWarnings("LockNotBeforeTry") // locks and unlocks step by step, to check what others can do in between
 class JdkLockAdapterLossTests extends EngineFixture {
 
     private interface Locking {

@@ -16,8 +16,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The JDK's shape of a lock, on real time. */
-@SuppressWarnings("LockNotBeforeTry") // locked and unlocked step by step, to see what others can do in between
+/** The {@link Lock} view of a distributed lock, in real time. */
+@SuppressWarnings("LockNotBeforeTry") // locks and unlocks step by step, to check what others can do in between
 class JdkLockAdapterTests {
 
     private final LockEngine engine =
@@ -81,7 +81,7 @@ class JdkLockAdapterTests {
     }
 
     @Test
-    void interruptedLockKeepsItsPlaceInTheQueue() {
+    void interruptedLockKeepsItsQueuePosition() {
         Lease other = engine.acquireAsync(LockRequest.of("stock:1")).join();
         CompletableFuture<Boolean> first = new CompletableFuture<>();
         Thread waiting = new Thread(() -> {
@@ -93,7 +93,7 @@ class JdkLockAdapterTests {
         awaitWaiting(waiting);
         CompletableFuture<Lease> next = engine.acquireAsync(LockRequest.of("stock:1"));
         waiting.interrupt();
-        Awaitility.await().until(() -> !waiting.isInterrupted()); // it has noticed
+        Awaitility.await().until(() -> !waiting.isInterrupted()); // the interrupt was consumed
         awaitWaiting(waiting);
         other.close();
         assertThat(first).succeedsWithin(Duration.ofSeconds(10));

@@ -96,21 +96,21 @@ class LeaseStateTests {
     }
 
     @Test
-    void failedRenewalIsRepeatedSoon() {
+    void failedRenewalIsRetriedSoon() {
         lease.renewalFailed(at(ofSeconds(10)), 0.5);
         assertThat(lease.nanosUntilRenewal(at(ofSeconds(10))))
                 .isEqualTo(ofSeconds(1).toNanos());
     }
 
     @Test
-    void renewalWithoutReplyIsRepeatedAfterAFurtherThird() {
+    void renewalWithoutReplyIsRetriedAfterAnotherThird() {
         lease.renewalSent(at(ofSeconds(10)));
         assertThat(lease.nanosUntilRenewal(at(ofSeconds(10))))
                 .isEqualTo(ofSeconds(10).toNanos());
     }
 
     @Test
-    void renewalWithAnOldProofIsNotRepeatedAtOnce() {
+    void renewalThatCountsFromLongAgoIsNotRepeatedAtOnce() {
         lease.renewed(start, ofSeconds(30), ROUND_TRIP, at(ofSeconds(20)));
         assertThat(lease.nanosUntilRenewal(at(ofSeconds(20)))).isPositive();
     }
@@ -163,7 +163,7 @@ class LeaseStateTests {
     }
 
     @Test
-    void heirWithAMuchLongerLeaseTimeIsRenewedSoon() {
+    void successorWithAMuchLongerLeaseTimeIsRenewedSoon() {
         LeaseState successor = lease.handedOff(ofMinutes(5), at(ofMillis(7)));
         assertThat(successor.nanosUntilRenewal(at(ofMillis(7))))
                 .isEqualTo(ofMillis(20).toNanos());
@@ -181,14 +181,14 @@ class LeaseStateTests {
     }
 
     @Test
-    void heirIsRenewedNoLaterThanTheHolderBefore() {
+    void successorIsRenewedNoLaterThanThePreviousHolder() {
         LeaseState shortest = new LeaseState(start, ofMillis(102), start);
         LeaseState successor = shortest.handedOff(ofSeconds(15), at(ofMillis(24)));
         assertThat(successor.nanosUntilRenewal(at(ofMillis(34)))).isZero();
     }
 
     @Test
-    void heirWithAThirdOfTheShortestLeaseIsRenewedInTime() {
+    void successorWithAThirdOfTheShortestLeaseIsRenewedInTime() {
         LeaseState shortest = new LeaseState(start, ofMillis(100), start);
         shortest.renewalSent(at(ofMillis(50)));
         ClockReading last = at(ofMillis(56));
@@ -202,7 +202,7 @@ class LeaseStateTests {
     }
 
     @Test
-    void heirWithEnoughTimeIsRenewedAsPlanned() {
+    void successorWithEnoughTimeIsRenewedAsPlanned() {
         LeaseState successor = lease.handedOff(ofSeconds(30), at(ofSeconds(1)));
         assertThat(successor.nanosUntilRenewal(at(ofSeconds(1))))
                 .isEqualTo(ofSeconds(9).toNanos());

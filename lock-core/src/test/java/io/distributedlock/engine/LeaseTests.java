@@ -73,9 +73,9 @@ class LeaseTests extends EngineFixture {
     }
 
     @Test
-    void leaseIsLostAtItsDeadlineWhenTheStoreIsSilent() {
+    void leaseIsLostAtItsDeadlineWhenTheStoreIsUnresponsive() {
         Lease lease = engine.acquire(order);
-        backend.line = Line.DEAF;
+        backend.line = Line.UNRESPONSIVE;
         time.pass(ofMillis(13_500));
         assertThat(lease.lost()).isCompletedWithValue(LossReason.EXPIRED);
         backend.line = Line.UP;
@@ -138,7 +138,7 @@ class LeaseTests extends EngineFixture {
             time.pause(ofSeconds(20));
             assertThat(lease.isHeld()).isFalse();
         }
-        // Of 15 s, a tenth is the margin.
+        // The margin is a tenth of the 15 s lease.
         assertThat(late).containsExactly(ofMillis(6_500));
         listening.close();
     }

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Callers of one lock at the same time, in thousands of interleavings that Lincheck chooses and repeats: at each shared
- * read and write, and at each monitor, another thread may go on.
+ * Concurrent callers of one lock, in thousands of reproducible interleavings. Lincheck may switch threads at each
+ * shared read or write, and at each monitor.
  */
 @Tag("interleavings")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
@@ -20,7 +20,7 @@ class LocalHandOffRaceTests {
 
     private static final int INVOCATIONS = Integer.getInteger("lincheck.invocations", 120);
 
-    /** One run: the store, the instances, and the holders in their order. */
+    /** One run: the store, the instances, and the holders in grant order. */
     private static final class Race {
 
         private final FrozenTime time = new FrozenTime();
@@ -34,7 +34,7 @@ class LocalHandOffRaceTests {
             return instance;
         }
 
-        /** A caller who works for no time at all. */
+        /** A caller that releases the lock as soon as it is granted. */
         CompletableFuture<ActiveLease> call(RacingInstance instance) {
             return work(instance, instance.enter());
         }
@@ -65,11 +65,13 @@ class LocalHandOffRaceTests {
                 require(instance.queueCount() == 0, "a queue is left");
                 require(instance.leaseCount() == 0, "a lease is left");
             }
-            require(store.isFree(), "the store still knows the lock");
+            require(store.isFree(), "the store still has a claim");
         }
 
         void isHeldInStore(ActiveLease lease) {
-            require(store.isHeldBy(lease.grant()), "believes in a lease that the store gave to another");
+            require(
+                    store.isHeldBy(lease.grant()),
+                    "a lease is open although the store granted the lock to another holder");
         }
     }
 
@@ -96,10 +98,10 @@ class LocalHandOffRaceTests {
     }
 
     private static void served(CompletableFuture<ActiveLease> call) {
-        require(call.isDone() && !call.isCompletedExceptionally(), "a caller was forgotten, or failed");
+        require(call.isDone() && !call.isCompletedExceptionally(), "a caller was never served, or failed");
     }
 
-    /** First without Lincheck: it allows a run 30 s, which a busy machine should not spend on loading classes. */
+    /** Warms up without Lincheck, whose limit of 30 s per run a busy machine could spend on class loading. */
     private static void inManyInterleavings(Runnable race) {
         race.run();
         Lincheck.runConcurrentTest(INVOCATIONS, race);
@@ -188,7 +190,7 @@ class LocalHandOffRaceTests {
             ActiveLease held = race.hold(here.enter().result().join());
             ReleaseOutcome[] outcome = new ReleaseOutcome[1];
             atOnce(() -> outcome[0] = here.close(held).getNow(ReleaseOutcome.UNKNOWN), () -> here.process(held));
-            require(outcome[0] == ReleaseOutcome.RELEASED, "a release that went well was reported as something else");
+            require(outcome[0] == ReleaseOutcome.RELEASED, "a successful release was reported with another outcome");
             race.nothingIsLeft();
         });
     }

@@ -86,7 +86,7 @@ class LocalHandOffTests extends EngineFixture {
     }
 
     @Test
-    void eachCallerAsksTheStoreWhenHandOffsAreSwitchedOff() {
+    void eachCallerSendsAClaimWhenHandOffsAreDisabled() {
         try (LockEngine never = LockEngine.builder(backend).localHandOffs(0).build(time.threads(), time.clock())) {
             Lease first = never.acquire(order);
             List<CompletableFuture<Lease>> all = waiting(never, 2);
@@ -98,7 +98,7 @@ class LocalHandOffTests extends EngineFixture {
     }
 
     @Test
-    void eachCallerAsksAStoreWithoutTokenRanges() {
+    void eachCallerSendsAClaimToAStoreWithoutTokenRanges() {
         backend.ranges = false;
         Lease first = engine.acquire(order);
         List<CompletableFuture<Lease>> all = waiting(engine, 2);
@@ -108,7 +108,7 @@ class LocalHandOffTests extends EngineFixture {
     }
 
     @Test
-    void lockGoesToAnotherInstanceWhenTheHandOffTimeIsOver() {
+    void lockGoesToAnotherInstanceAfterTheHandOffTime() {
         Lease first = engine.acquire(order);
         CompletableFuture<Lease> elsewhere = other.acquireAsync(order);
         CompletableFuture<Lease> here = engine.acquireAsync(order);
@@ -120,7 +120,7 @@ class LocalHandOffTests extends EngineFixture {
     }
 
     @Test
-    void callersEnterTheStoresQueueWhenTheHandOffTimeIsOver() {
+    void callersEnterTheStoresQueueAfterTheHandOffTime() {
         Lease first = engine.acquire(order);
         CompletableFuture<Lease> here = engine.acquireAsync(order);
         time.pass(ofMillis(9));
@@ -187,7 +187,7 @@ class LocalHandOffTests extends EngineFixture {
     }
 
     @Test
-    void callerWithAMinHoldTimeGetsAGrantOfItsOwn() {
+    void callerWithAMinHoldTimeGetsASeparateGrant() {
         Lease first = engine.acquire(order);
         CompletableFuture<Lease> here = engine.acquireAsync(order.minHoldTime(ofSeconds(2)));
         first.close();
@@ -257,8 +257,8 @@ class LocalHandOffTests extends EngineFixture {
 
     @Test
     void nextCallerLosesTheLeaseWhenTheStoreDeniesIt() {
-        CompletableFuture<List<Renewal>> answer = new CompletableFuture<>();
-        backend.renewing = real -> answer;
+        CompletableFuture<List<Renewal>> reply = new CompletableFuture<>();
+        backend.renewing = real -> reply;
         try (LockEngine slow =
                 LockEngine.builder(backend).localHandOffTime(ofSeconds(30)).build(time.threads(), time.clock())) {
             Lease first = slow.acquire(order);
@@ -266,7 +266,7 @@ class LocalHandOffTests extends EngineFixture {
             CompletableFuture<Lease> here = slow.acquireAsync(order);
             first.close();
             assertThat(here.join().isHeld()).isTrue();
-            answer.complete(List.of(new Renewal.NotHeld()));
+            reply.complete(List.of(new Renewal.NotHeld()));
             assertThat(here.join().isHeld()).isFalse();
             assertThat(here.join().lost().toCompletableFuture()).isCompletedWithValue(LossReason.NOT_HELD);
             here.join().close();
@@ -277,14 +277,14 @@ class LocalHandOffTests extends EngineFixture {
     @Test
     void lockIsNotHandedToACallerThatHasLeft() {
         Lease first = engine.acquire(order);
-        CompletableFuture<Lease> impatient = engine.acquireAsync(order.waitTime(ofMillis(5)));
+        CompletableFuture<Lease> shortWait = engine.acquireAsync(order.waitTime(ofMillis(5)));
         CompletableFuture<Lease> cancelled = engine.acquireAsync(order);
-        CompletableFuture<Lease> patient = engine.acquireAsync(order);
+        CompletableFuture<Lease> longWait = engine.acquireAsync(order);
         cancelled.cancel(true);
         time.pass(ofMillis(5));
         first.close();
-        assertThat(impatient).isCompletedExceptionally();
-        closed(patient);
+        assertThat(shortWait).isCompletedExceptionally();
+        closed(longWait);
         assertThat(backend.acquires).hasSize(1);
     }
 

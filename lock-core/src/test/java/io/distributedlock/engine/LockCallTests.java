@@ -193,7 +193,7 @@ class LockCallTests extends EngineFixture {
         Lease a = other.acquire(LockRequest.of("a"));
         Lease b = other.acquire(LockRequest.of("b"));
         LockCall call = engine.startCall(List.of(LockRequest.of("a"), LockRequest.of("b")));
-        backend.whenAsked = claim -> {
+        backend.onAcquire = claim -> {
             if (claim.name().equals("b")) {
                 call.granted().cancel(true);
             }
@@ -224,7 +224,7 @@ class LockCallTests extends EngineFixture {
     @Test
     void releaseAsyncCompletesAfterTwoSecondsWithoutAReply() {
         Lease lease = engine.startCall(List.of(order)).granted().join().leases().get(0);
-        backend.line = SwitchableBackend.Line.DEAF;
+        backend.line = SwitchableBackend.Line.UNRESPONSIVE;
         CompletionStage<ReleaseOutcome> released = lease.releaseAsync();
         time.pass(ofMillis(1_999));
         assertThat(released).isNotDone();
@@ -235,9 +235,10 @@ class LockCallTests extends EngineFixture {
     @Test
     void releaseAsyncCompletesAtOnceWhenReleasesArePipelined() {
         InMemoryLockBackend client = store.anotherClient();
-        LockEngine hasty =
+        LockEngine pipelining =
                 LockEngine.builder(client).release(ReleaseMode.PIPELINED).build(time.threads(), time.clock());
-        Lease lease = hasty.startCall(List.of(order)).granted().join().leases().get(0);
+        Lease lease =
+                pipelining.startCall(List.of(order)).granted().join().leases().get(0);
         assertThat(lease.releaseAsync()).isCompleted();
         assertThat(store.inspect("order:42").join().holders()).isEmpty();
     }

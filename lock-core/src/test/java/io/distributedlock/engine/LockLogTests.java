@@ -113,12 +113,12 @@ class LockLogTests extends EngineFixture {
     }
 
     @Test
-    void storeIsNotAskedWhenTheLogIsOff() {
+    void storeIsNotQueriedWhenTheLogIsOff() {
         logger.setLevel(Level.INFO);
         List<String> storeCalls = new ArrayList<>();
-        backend.inspecting = answer -> {
+        backend.inspecting = reply -> {
             storeCalls.add("who has it?");
-            return answer;
+            return reply;
         };
         try (Lease lease = other.acquire(order)) {
             assertThat(engine.acquireAsync(order.waitTime(ZERO))).isCompletedExceptionally();
@@ -136,7 +136,7 @@ class LockLogTests extends EngineFixture {
     void locksThatAShutdownWaitsForAreLogged() {
         LockEngine stopped =
                 LockEngine.builder(backend).shutdownTimeout(ofMillis(50)).build(time.threads(), time.clock());
-        Lease lease = stopped.acquireAsync(order).join(); // the thread that stops does not wait for itself
+        Lease lease = stopped.acquireAsync(order).join(); // shutdown ignores its own thread's leases
         log.list.clear();
 
         stopped.close();

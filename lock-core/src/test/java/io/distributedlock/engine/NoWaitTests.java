@@ -22,7 +22,7 @@ class NoWaitTests extends EngineFixture {
     }
 
     @Test
-    void callerThatDoesNotWaitAsksTheStoreWhenThisInstanceHasALostLease() {
+    void callerThatDoesNotWaitSendsAClaimWhenThisInstanceHasALostLease() {
         Lease lost = engine.acquireAsync(order).join();
         time.pause(ofSeconds(20));
         engine.tryAcquire(order).orElseThrow().close();
@@ -30,11 +30,11 @@ class NoWaitTests extends EngineFixture {
     }
 
     @Test
-    void callerThatDoesNotWaitFailsAfterThreeSecondsWhenTheStoreIsSilent() {
-        backend.line = Line.DEAF;
-        CompletableFuture<Lease> asked = engine.acquireAsync(order.waitTime(ZERO));
+    void callerThatDoesNotWaitFailsAfterThreeSecondsWithoutAReply() {
+        backend.line = Line.UNRESPONSIVE;
+        CompletableFuture<Lease> acquiring = engine.acquireAsync(order.waitTime(ZERO));
         time.pass(ofSeconds(3));
-        assertThatThrownBy(asked::join)
+        assertThatThrownBy(acquiring::join)
                 .hasCauseInstanceOf(LockBackendException.class)
                 .hasMessageContaining("Test store at nowhere:1")
                 .hasMessageContaining("3000 ms");

@@ -8,7 +8,7 @@ import io.distributedlock.LockInfo;
 import io.distributedlock.LockLostException;
 import org.junit.jupiter.api.Test;
 
-/** The backend of the first engine keeps no notes, like a store that was written before there were any. */
+/** The backend of {@code engine} does not support notes, like a backend written before notes existed. */
 class NoteTests extends EngineFixture {
 
     @Test
@@ -75,7 +75,7 @@ class NoteTests extends EngineFixture {
     }
 
     @Test
-    void noteThatIsNoShortTextIsRefused() {
+    void oversizedOrMalformedNoteIsRefused() {
         try (Lease lease = other.acquire(order)) {
             assertThatThrownBy(() -> lease.leaveNote("é".repeat(500) + "."))
                     .isInstanceOf(IllegalArgumentException.class)

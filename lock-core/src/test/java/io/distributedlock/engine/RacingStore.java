@@ -13,7 +13,9 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 
-/** One exclusive lock with a queue, which replies at once. It does little, because Lincheck follows each of its steps. */
+/**
+ * A store with one exclusive lock and a queue, which replies immediately. Minimal, because Lincheck traces every step.
+ */
 final class RacingStore implements LockBackend {
 
     private record Waiting(LockClaim claim, CompletableFuture<Optional<LockGrant>> reply) {}

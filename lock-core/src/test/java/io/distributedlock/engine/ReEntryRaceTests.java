@@ -12,7 +12,7 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A lease that one thread closes in the moment in which its owner takes the lock again. */
+/** One thread closes a lease just as its owner reenters the lock. */
 class ReEntryRaceTests {
 
     private static final int ROUNDS = 20_000;

@@ -66,7 +66,7 @@ class ReEntryTests extends EngineFixture {
     }
 
     @Test
-    void reentryWithAMaxHoldTimeThatIsOverThrows() {
+    void reentryWithAnElapsedMaxHoldTimeThrows() {
         Lease outer = engine.acquire(order);
         time.pass(ofSeconds(3));
         LockRequest shorter = order.maxHoldTime(ofSeconds(2));

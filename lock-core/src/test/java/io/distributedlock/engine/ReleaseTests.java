@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class ReleaseTests extends EngineFixture {
 
     @Test
-    void releaseIsRepeatedUntilTheStoreReplies() {
+    void releaseIsRetriedUntilTheStoreReplies() {
         CompletableFuture<Lease> taken = engine.acquireAsync(order);
         backend.line = Line.DOWN;
         taken.join().close();
@@ -95,56 +95,56 @@ class ReleaseTests extends EngineFixture {
 
     @Test
     void pipelinedReleaseDoesNotWaitForAReply() {
-        List<ReleaseOutcome> heard = new ArrayList<>();
-        try (LockEngine pipelining = pipelining(heard)) {
+        List<ReleaseOutcome> events = new ArrayList<>();
+        try (LockEngine pipelining = pipelining(events)) {
             Lease lease = pipelining.acquire(order);
-            backend.line = Line.DEAF;
+            backend.line = Line.UNRESPONSIVE;
             assertThat(lease.release()).isEqualTo(ReleaseOutcome.DEFERRED);
             assertThat(lease.isHeld()).isFalse();
             assertThat(backend.releases).hasSize(1);
             time.pass(ofMillis(14_999));
-            assertThat(heard).isEmpty();
+            assertThat(events).isEmpty();
             time.pass(ofMillis(1));
-            assertThat(heard).containsExactly(ReleaseOutcome.UNKNOWN);
+            assertThat(events).containsExactly(ReleaseOutcome.UNKNOWN);
             backend.line = Line.UP;
         }
     }
 
     @Test
     void listenerGetsTheOutcomeOfAPipelinedRelease() {
-        List<ReleaseOutcome> heard = new ArrayList<>();
-        try (LockEngine pipelining = pipelining(heard)) {
+        List<ReleaseOutcome> events = new ArrayList<>();
+        try (LockEngine pipelining = pipelining(events)) {
             Lease lease = pipelining.acquire(order);
             backend.line = Line.DOWN;
             assertThat(lease.release()).isEqualTo(ReleaseOutcome.DEFERRED);
             backend.line = Line.UP;
             time.pass(ofSeconds(1));
-            assertThat(heard).containsExactly(ReleaseOutcome.RELEASED);
+            assertThat(events).containsExactly(ReleaseOutcome.RELEASED);
             other.acquire(order).close();
         }
     }
 
     @Test
-    void outcomeIsUnknownWhenOnlyTheRepeatedReleaseGetsAReply() {
-        List<ReleaseOutcome> heard = new ArrayList<>();
-        try (LockEngine pipelining = pipelining(heard)) {
+    void outcomeIsUnknownWhenOnlyTheRetriedReleaseGetsAReply() {
+        List<ReleaseOutcome> events = new ArrayList<>();
+        try (LockEngine pipelining = pipelining(events)) {
             Lease lease = pipelining.acquire(order);
-            backend.line = Line.ANSWERS_LOST;
+            backend.line = Line.REPLIES_LOST;
             lease.release();
             backend.line = Line.UP;
             time.pass(ofSeconds(1));
             assertThat(backend.releases).hasSize(2);
-            assertThat(heard).containsExactly(ReleaseOutcome.UNKNOWN);
+            assertThat(events).containsExactly(ReleaseOutcome.UNKNOWN);
         }
     }
 
-    private LockEngine pipelining(List<ReleaseOutcome> heard) {
+    private LockEngine pipelining(List<ReleaseOutcome> events) {
         return LockEngine.builder(backend)
                 .release(ReleaseMode.PIPELINED)
                 .listener(new LockListener() {
                     @Override
                     public void released(LeaseInfo lease, Duration held, ReleaseOutcome outcome) {
-                        heard.add(outcome);
+                        events.add(outcome);
                     }
                 })
                 .build(time.threads(), time.clock());

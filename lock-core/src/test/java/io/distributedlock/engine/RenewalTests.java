@@ -29,27 +29,27 @@ class RenewalTests extends EngineFixture {
 
     @Test
     void unknownRenewalDoesNotAffectOthersOfItsBatch() {
-        Lease silent = engine.acquireAsync(LockRequest.of("silent").leaseTime(ofSeconds(15)))
+        Lease unconfirmed = engine.acquireAsync(LockRequest.of("silent").leaseTime(ofSeconds(15)))
                 .join();
-        Lease answered = engine.acquireAsync(LockRequest.of("answered").leaseTime(ofSeconds(15)))
+        Lease renewed = engine.acquireAsync(LockRequest.of("answered").leaseTime(ofSeconds(15)))
                 .join();
-        backend.renewing = real -> real.thenApply(answers ->
-                List.of(new Renewal.Unknown(new IllegalStateException("one server is down")), answers.get(1)));
+        backend.renewing = real -> real.thenApply(replies ->
+                List.of(new Renewal.Unknown(new IllegalStateException("one server is down")), replies.get(1)));
         time.pass(ofMillis(5_100));
         assertThat(backend.renewals.get(0)).hasSize(2);
         backend.renewing = real -> CompletableFuture.failedFuture(new IllegalStateException("all servers are down"));
         time.pass(ofSeconds(10));
-        assertThat(silent.isHeld()).isFalse();
-        assertThat(answered.isHeld()).isTrue();
-        silent.close();
-        answered.close();
+        assertThat(unconfirmed.isHeld()).isFalse();
+        assertThat(renewed.isHeld()).isTrue();
+        unconfirmed.close();
+        renewed.close();
     }
 
     @Test
-    void unknownRenewalIsRepeated() {
+    void unknownRenewalIsRetried() {
         Lease lease = engine.acquireAsync(order).join();
         backend.renewing = real -> real.thenApply(
-                answers -> List.of(new Renewal.Unknown(new IllegalStateException("one server is down"))));
+                replies -> List.of(new Renewal.Unknown(new IllegalStateException("one server is down"))));
         time.pass(ofMillis(5_100));
         backend.renewing = real -> real;
         time.pass(ofSeconds(12));

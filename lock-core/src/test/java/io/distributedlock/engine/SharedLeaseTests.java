@@ -19,7 +19,7 @@ class SharedLeaseTests extends EngineFixture {
     private final LockRequest shared = order.shared();
 
     @Test
-    void eachSharedCallerHasATokenOfItsOwn() {
+    void eachSharedCallerHasADistinctToken() {
         List<Lease> leases = List.of(
                 engine.acquireAsync(shared).join(),
                 engine.acquireAsync(shared).join(),

@@ -33,45 +33,45 @@ class ShutdownTests extends EngineFixture {
 
     @Test
     void shutdownLetsACallThatHoldsALockTakeMore() throws Exception {
-        LockEngine patient =
+        LockEngine graceful =
                 LockEngine.builder(backend).shutdownTimeout(ofMinutes(1)).build(time.threads(), time.clock());
-        Lease lease = patient.acquire(order);
-        CompletableFuture<Lease> waiting = patient.acquireAsync(order);
-        Thread shutdown = new Thread(patient::stop);
+        Lease lease = graceful.acquire(order);
+        CompletableFuture<Lease> waiting = graceful.acquireAsync(order);
+        Thread shutdown = new Thread(graceful::stop);
         shutdown.start();
         assertThatThrownBy(waiting::join).hasMessageContaining("shut down");
 
-        patient.acquire(LockRequest.of("stock:7")).close();
+        graceful.acquire(LockRequest.of("stock:7")).close();
 
         lease.close();
         shutdown.join();
-        assertThatThrownBy(() -> patient.acquire(order)).hasMessageContaining("shut down");
+        assertThatThrownBy(() -> graceful.acquire(order)).hasMessageContaining("shut down");
     }
 
     @Test
     @Timeout(30)
     void callThatStopsTheEngineIsNotWaitedFor() throws Exception {
-        LockEngine patient =
+        LockEngine graceful =
                 LockEngine.builder(backend).shutdownTimeout(ofMinutes(1)).build(time.threads(), time.clock());
-        Lease own = patient.acquire(order);
-        Lease others = patient.acquireAsync(LockRequest.of("stock:7")).join();
+        Lease own = graceful.acquire(order);
+        Lease others = graceful.acquireAsync(LockRequest.of("stock:7")).join();
         CompletableFuture<Boolean> ownDuringTheShutdown = new CompletableFuture<>();
         Thread work = new Thread(() -> {
-            while (!isRefusing(patient)) {
+            while (!isRefusing(graceful)) {
                 Thread.onSpinWait();
             }
             ownDuringTheShutdown.complete(own.isHeld());
             others.close();
         });
         work.start();
-        patient.stop();
+        graceful.stop();
         assertThat(ownDuringTheShutdown).as("held while others are waited for").isCompletedWithValue(true);
         assertThat(own.isHeld()).isFalse();
         work.join();
         own.close();
     }
 
-    /** Ends the JVM in a call that holds a lock. */
+    /** Exits the JVM from a call that holds a lock. */
     static final class Exit {
 
         public static void main(String[] unused) {

@@ -5,7 +5,7 @@ import io.distributedlock.internal.Environment;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 
-/** Gives the simulation access to what this package hides: an engine's threads, its clocks and its bookkeeping. */
+/** Gives the simulation access to package-private parts of an engine: its threads, clocks and bookkeeping. */
 public final class SimulatedEngine {
 
     private final EngineClock clock;
@@ -21,8 +21,8 @@ public final class SimulatedEngine {
         return engine;
     }
 
-    /** As {@link Lease#remaining()}, but never ends the lease: a paused instance does nothing. */
-    public long nanosTrusted(Lease lease) {
+    /** Like {@link Lease#remaining()}, but never ends the lease, because a paused instance runs no code. */
+    public long nanosValid(Lease lease) {
         return ((LeaseHandle) lease).lease().remaining(clock.now()).toNanos();
     }
 

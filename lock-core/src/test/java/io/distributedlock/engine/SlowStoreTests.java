@@ -25,38 +25,38 @@ class SlowStoreTests extends EngineFixture {
     @ValueSource(ints = {0, 1, 50, 200, 299, 300, 500, 2_000})
     void slowStoreGrantsAFreeLockDespiteAShortWaitTime(int waitMillis) {
         backend.delay(time, ofMillis(300));
-        CompletableFuture<Lease> asked = engine.acquireAsync(order.waitTime(ofMillis(waitMillis)));
+        CompletableFuture<Lease> acquiring = engine.acquireAsync(order.waitTime(ofMillis(waitMillis)));
 
         time.pass(ofMillis(300));
 
-        assertThat(asked).isCompleted();
+        assertThat(acquiring).isCompleted();
         backend.delay(time, Duration.ZERO);
-        asked.join().close();
+        acquiring.join().close();
     }
 
     @Test
     void slowStoreGrantsSeveralFreeLocksDespiteAShortWaitTime() {
         backend.delay(time, ofMillis(300));
         LockRequest first = LockRequest.of("a").waitTime(ofMillis(50));
-        CompletableFuture<LeaseGroup> asked =
+        CompletableFuture<LeaseGroup> acquiring =
                 engine.startCall(List.of(first, order)).granted();
 
         time.pass(ofMillis(600));
 
-        assertThat(asked).isCompleted();
+        assertThat(acquiring).isCompleted();
         backend.delay(time, Duration.ZERO);
-        asked.join().close();
+        acquiring.join().close();
     }
 
     @Test
     void refusalByASlowStoreNamesTheHolder() {
         Lease held = other.acquire(order);
         backend.delay(time, ofMillis(300));
-        CompletableFuture<Lease> asked = engine.acquireAsync(order.waitTime(ofMillis(50)));
+        CompletableFuture<Lease> acquiring = engine.acquireAsync(order.waitTime(ofMillis(50)));
 
         time.pass(ofMillis(700));
 
-        assertThatThrownBy(asked::join)
+        assertThatThrownBy(acquiring::join)
                 .hasCauseInstanceOf(LockNotAcquiredException.class)
                 .hasMessageContaining(Long.toString(held.fencingToken()));
         backend.delay(time, Duration.ZERO);
@@ -64,15 +64,15 @@ class SlowStoreTests extends EngineFixture {
     }
 
     @Test
-    void silentStoreHasThreeSecondsToReply() {
-        backend.line = Line.DEAF;
-        CompletableFuture<Lease> asked = engine.acquireAsync(order.waitTime(ofMillis(50)));
+    void unresponsiveStoreTimesOutAfterThreeSeconds() {
+        backend.line = Line.UNRESPONSIVE;
+        CompletableFuture<Lease> acquiring = engine.acquireAsync(order.waitTime(ofMillis(50)));
 
         time.pass(ofMillis(2_999));
-        assertThat(asked).isNotDone();
+        assertThat(acquiring).isNotDone();
         time.pass(ofMillis(1));
 
-        assertThatThrownBy(asked::join).hasCauseInstanceOf(LockBackendException.class);
+        assertThatThrownBy(acquiring::join).hasCauseInstanceOf(LockBackendException.class);
         backend.line = Line.UP;
     }
 
@@ -81,13 +81,13 @@ class SlowStoreTests extends EngineFixture {
     void firstConnectionMayTakeSeconds(int waitSeconds) {
         backend.delay(time, ofSeconds(6));
         try (LockEngine starting = LockEngine.builder(backend).build(time.threads(), time.clock())) {
-            CompletableFuture<Lease> asked = starting.acquireAsync(order.waitTime(ofSeconds(waitSeconds)));
+            CompletableFuture<Lease> acquiring = starting.acquireAsync(order.waitTime(ofSeconds(waitSeconds)));
 
             time.pass(ofSeconds(6));
 
-            assertThat(asked).isCompleted();
+            assertThat(acquiring).isCompleted();
             backend.delay(time, Duration.ZERO);
-            asked.join().close();
+            acquiring.join().close();
         }
     }
 
@@ -97,29 +97,29 @@ class SlowStoreTests extends EngineFixture {
             restarted.stop();
             backend.delay(time, ofSeconds(6));
             restarted.start();
-            CompletableFuture<Lease> asked = restarted.acquireAsync(order.waitTime(ofSeconds(1)));
+            CompletableFuture<Lease> acquiring = restarted.acquireAsync(order.waitTime(ofSeconds(1)));
 
             time.pass(ofSeconds(6));
 
-            assertThat(asked).isCompleted();
+            assertThat(acquiring).isCompleted();
             backend.delay(time, Duration.ZERO);
-            asked.join().close();
+            acquiring.join().close();
         }
     }
 
     @Test
-    void callsFailTenSecondsAfterTheStartWhenTheStoreIsSilent() {
-        backend.line = Line.DEAF;
+    void callsFailTenSecondsAfterTheStartWhenTheStoreIsUnresponsive() {
+        backend.line = Line.UNRESPONSIVE;
         try (LockEngine starting = LockEngine.builder(backend).build(time.threads(), time.clock())) {
-            CompletableFuture<Lease> asked = starting.acquireAsync(order.waitTime(ofSeconds(2)));
+            CompletableFuture<Lease> acquiring = starting.acquireAsync(order.waitTime(ofSeconds(2)));
 
             time.pass(ofSeconds(10));
-            assertThat(asked).isNotDone();
+            assertThat(acquiring).isNotDone();
             time.pass(ofSeconds(3));
 
-            assertThatThrownBy(asked::join).hasCauseInstanceOf(LockBackendException.class);
+            assertThatThrownBy(acquiring::join).hasCauseInstanceOf(LockBackendException.class);
             backend.line = Line.UP;
-            time.pass(ofMinutes(1)); // until no release is pending, for which the engine would wait
+            time.pass(ofMinutes(1)); // lets pending releases end; close() would wait for them
         }
     }
 
@@ -127,16 +127,16 @@ class SlowStoreTests extends EngineFixture {
     void callsFailInTimeWhenTheStoreRefusesTheFirstConnection() {
         backend.line = Line.DOWN;
         try (LockEngine starting = LockEngine.builder(backend).build(time.threads(), time.clock())) {
-            CompletableFuture<Lease> asked =
+            CompletableFuture<Lease> acquiring =
                     starting.acquireAsync(LockRequest.of("order:42").waitTime(ofSeconds(2)));
 
             time.pass(ofSeconds(3));
 
-            assertThatThrownBy(asked::join)
+            assertThatThrownBy(acquiring::join)
                     .hasCauseInstanceOf(LockBackendException.class)
                     .hasMessageContaining("Connection refused");
             backend.line = Line.UP;
-            time.pass(ofMinutes(1)); // until no release is pending, for which the engine would wait
+            time.pass(ofMinutes(1)); // lets pending releases end; close() would wait for them
         }
     }
 }

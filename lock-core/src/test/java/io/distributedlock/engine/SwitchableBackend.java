@@ -19,15 +19,18 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** A store behind a line that can be down (requests fail) or deaf (requests are lost without a word). Counts requests. */
+/**
+ * A store whose connection can be down (requests fail) or unresponsive (requests are silently dropped). Records the
+ * requests.
+ */
 final class SwitchableBackend implements LockBackend {
 
     enum Line {
         UP,
         DOWN,
-        DEAF,
-        /** The request arrives, the answer does not. */
-        ANSWERS_LOST
+        UNRESPONSIVE,
+        /** The request arrives, but the reply is lost. */
+        REPLIES_LOST
     }
 
     private final LockBackend store;
@@ -36,7 +39,7 @@ final class SwitchableBackend implements LockBackend {
     volatile UnaryOperator<CompletableFuture<LockInfo>> inspecting = UnaryOperator.identity();
     volatile UnaryOperator<CompletableFuture<List<Renewal>>> renewing = UnaryOperator.identity();
     volatile boolean ranges = true;
-    volatile Consumer<LockClaim> whenAsked = claim -> {};
+    volatile Consumer<LockClaim> onAcquire = claim -> {};
     private volatile Executor delayed = Runnable::run;
     final List<String> requests = new ArrayList<>();
     final List<LockClaim> acquires = new ArrayList<>();
@@ -47,22 +50,22 @@ final class SwitchableBackend implements LockBackend {
         this.store = store;
     }
 
-    /** From now on answers take this time, and requests arrive at once. */
+    /** Delays all replies from now on. Requests still arrive immediately. */
     void delay(ManualTime time, Duration delay) {
-        delayed = delay.isZero() ? Runnable::run : answer -> time.schedule(answer, delay.toNanos(), NANOSECONDS);
+        delayed = delay.isZero() ? Runnable::run : reply -> time.schedule(reply, delay.toNanos(), NANOSECONDS);
     }
 
     private <T> CompletableFuture<T> through(Supplier<CompletableFuture<T>> request) {
-        Executor answers = delayed;
-        return arrived(request).whenCompleteAsync((answer, failure) -> {}, answers);
+        Executor replies = delayed;
+        return arrived(request).whenCompleteAsync((reply, failure) -> {}, replies);
     }
 
     private <T> CompletableFuture<T> arrived(Supplier<CompletableFuture<T>> request) {
         return switch (line) {
             case UP -> request.get();
             case DOWN -> CompletableFuture.failedFuture(new IllegalStateException("Connection refused"));
-            case DEAF -> new CompletableFuture<>();
-            case ANSWERS_LOST ->
+            case UNRESPONSIVE -> new CompletableFuture<>();
+            case REPLIES_LOST ->
                 request.get()
                         .thenCompose(
                                 lost -> CompletableFuture.failedFuture(new IllegalStateException("Connection reset")));
@@ -78,7 +81,7 @@ final class SwitchableBackend implements LockBackend {
     public CompletableFuture<Optional<LockGrant>> acquire(LockClaim claim) {
         acquires.add(claim);
         requests.add("acquire");
-        whenAsked.accept(claim);
+        onAcquire.accept(claim);
         LockClaim cut = cut(ranges ? claim : claim.withTokens(1));
         return through(() -> store.acquire(cut));
     }

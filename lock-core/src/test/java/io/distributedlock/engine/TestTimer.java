@@ -6,7 +6,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
-/** What timers for tests have in common: they stand for the engine's threads, are never shut down, and repeat nothing. */
+/** Base class of test timers, which replace the engine's threads, ignore shutdown, and support no periodic tasks. */
 public abstract class TestTimer extends AbstractExecutorService implements ScheduledExecutorService {
 
     EngineThreads threads() {

@@ -21,18 +21,18 @@ class ThreadsOfStoresTests {
 
     private final InMemoryLockBackend store = new InMemoryLockBackend();
     private final ExecutorService thread = Executors.newSingleThreadExecutor(work -> new Thread(work, "store"));
-    private volatile CountDownLatch mayAnswer = new CountDownLatch(0);
-    private final LockEngine engine = LockEngine.builder(answeringOnItsThread()).build();
+    private volatile CountDownLatch mayReply = new CountDownLatch(0);
+    private final LockEngine engine = LockEngine.builder(replyingOnItsThread()).build();
 
-    /** The store in memory, whose answers all come on one thread, and not before they may. */
-    private LockBackend answeringOnItsThread() {
+    /** Returns the in-memory store, with all replies delivered on one thread once {@code mayReply} is open. */
+    private LockBackend replyingOnItsThread() {
         return (LockBackend) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {LockBackend.class}, (proxy, method, arguments) -> {
-                    Object answer = method.invoke(store, arguments);
-                    if (!(answer instanceof CompletableFuture<?> future)) {
-                        return answer;
+                    Object reply = method.invoke(store, arguments);
+                    if (!(reply instanceof CompletableFuture<?> future)) {
+                        return reply;
                     }
-                    CountDownLatch gate = mayAnswer;
+                    CountDownLatch gate = mayReply;
                     return future.thenApplyAsync(
                             known -> {
                                 awaitOpen(gate);
@@ -52,7 +52,7 @@ class ThreadsOfStoresTests {
 
     private CountDownLatch hold() {
         CountDownLatch gate = new CountDownLatch(1);
-        mayAnswer = gate;
+        mayReply = gate;
         return gate;
     }
 

@@ -37,9 +37,9 @@ class WaitingTests extends EngineFixture {
 
     @Test
     void callerIsRefusedInTimeWhenTheStoreIsSlow() {
-        backend.inspecting = answer -> {
+        backend.inspecting = reply -> {
             CompletableFuture<LockInfo> slow = new CompletableFuture<>();
-            time.schedule(() -> slow.complete(answer.join()), 333, TimeUnit.MILLISECONDS);
+            time.schedule(() -> slow.complete(reply.join()), 333, TimeUnit.MILLISECONDS);
             return slow;
         };
         try (Lease lease = other.acquire(order)) {
@@ -52,11 +52,11 @@ class WaitingTests extends EngineFixture {
     }
 
     @Test
-    void storeIsNotAskedForTheHolderWhenThisInstanceHasTheLock() {
+    void storeIsNotQueriedForTheHolderWhenThisInstanceHasTheLock() {
         List<String> storeCalls = new ArrayList<>();
-        backend.inspecting = answer -> {
+        backend.inspecting = reply -> {
             storeCalls.add("who has it?");
-            return answer;
+            return reply;
         };
         try (Lease lease = engine.acquire(order)) {
             CompletableFuture<Lease> waiting = engine.acquireAsync(order.waitTime(ofSeconds(3)));

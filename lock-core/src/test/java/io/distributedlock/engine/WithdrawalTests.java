@@ -19,7 +19,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class WithdrawalTests extends EngineFixture {
 
-    /** What {@code orTimeout} and {@code completeOnTimeout} do when their time is over, and all else. */
+    /**
+     * Every way to complete a future, including what {@code orTimeout} and {@code completeOnTimeout} do on a timeout.
+     */
     @SuppressWarnings("ImmutableEnumChecker") // stateless
     enum Completion {
         CANCEL(future -> future.cancel(true)),
@@ -41,13 +43,13 @@ class WithdrawalTests extends EngineFixture {
         }
     }
 
-    private final LockRequest patient = order.waitTime(ofMinutes(10));
+    private final LockRequest longWait = order.waitTime(ofMinutes(10));
 
     @ParameterizedTest
     @EnumSource
     void completedFutureWithdrawsItsClaim(Completion completion) {
         Lease taken = other.acquire(order);
-        CompletableFuture<Lease> claim = engine.acquireAsync(patient);
+        CompletableFuture<Lease> claim = engine.acquireAsync(longWait);
         completion.way.accept(claim);
         assertThat(claim).isDone();
         requireWithdrawn();
@@ -58,7 +60,7 @@ class WithdrawalTests extends EngineFixture {
     @EnumSource
     void derivedFutureWithdrawsTheClaim(Completion completion) {
         Lease taken = other.acquire(order);
-        CompletableFuture<Lease> claim = engine.acquireAsync(patient);
+        CompletableFuture<Lease> claim = engine.acquireAsync(longWait);
         completion.way.accept(claim.copy().thenApply(Lease::fencingToken));
         assertThat(claim).isCancelled();
         requireWithdrawn();
@@ -70,7 +72,7 @@ class WithdrawalTests extends EngineFixture {
     void completedFutureOfAGroupReleasesItsLocks(Completion completion) {
         Lease taken = other.acquire(order);
         CompletableFuture<LeaseGroup> claim = engine.startCall(
-                        List.of(LockRequest.of("free").waitTime(ofMinutes(10)), patient))
+                        List.of(LockRequest.of("free").waitTime(ofMinutes(10)), longWait))
                 .granted();
         assertThat(other.tryAcquire(LockRequest.of("free"))).isEmpty();
         completion.way.accept(claim.thenApply(LeaseGroup::leases));
@@ -83,7 +85,7 @@ class WithdrawalTests extends EngineFixture {
     @Test
     void completedFutureKeepsTheExceptionOfTheApplication() {
         Lease taken = other.acquire(order);
-        CompletableFuture<Long> derived = engine.acquireAsync(patient).thenApply(Lease::fencingToken);
+        CompletableFuture<Long> derived = engine.acquireAsync(longWait).thenApply(Lease::fencingToken);
         derived.completeExceptionally(new TimeoutException());
         assertThat(derived).failsWithin(ZERO).withThrowableThat().withCauseInstanceOf(TimeoutException.class);
         taken.close();
@@ -92,7 +94,7 @@ class WithdrawalTests extends EngineFixture {
     @Test
     void claimIsWithdrawnBeforeCallbacksRun() {
         Lease taken = other.acquire(order);
-        CompletableFuture<Lease> claim = engine.acquireAsync(patient);
+        CompletableFuture<Lease> claim = engine.acquireAsync(longWait);
         CompletableFuture<Void> checked = claim.handle((lease, failure) -> null).thenRun(this::requireWithdrawn);
         claim.completeExceptionally(new TimeoutException());
         assertThat(checked).isCompleted();

@@ -12,7 +12,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** One thread of an instance: it takes locks, works, releases them and pauses. Its last calls follow the faults, and must be served. */
+/**
+ * One thread of an instance, which acquires locks, works, releases them and pauses. Its last calls start after the
+ * faults have ended, and must succeed.
+ */
 final class Caller {
 
     private static final int CALLS_AFTER_THE_FAULTS = 2;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/** All randomness of a run. */
+/** The only source of randomness in a run. */
 final class Dice implements RandomGenerator {
 
     private final SplittableRandom random;

@@ -8,11 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Checks the order of waiters: in the store, within an instance, and that an instance's waiters get a place in the store. */
+/**
+ * Checks the order of waiters in the store and within an instance, and that an instance's waiters get a position in the
+ * store's queue.
+ */
 final class Fairness {
 
-    /** Several times as long as any instance hands a lock on locally. */
-    private static final long LONGEST_WITHOUT_A_PLACE = 2 * SECONDS;
+    /** Several times as long as any instance continues its local hand-offs. */
+    private static final long LONGEST_WITHOUT_A_CLAIM = 2 * SECONDS;
 
     /** A call for one exclusive lock. */
     private static final class Call {
@@ -37,7 +40,7 @@ final class Fairness {
         this.simulation = simulation;
     }
 
-    /** Claims that stay keep their order, and no holder stands behind a waiter. */
+    /** Checks that the remaining claims keep their order, and that no holder is queued behind a waiter. */
     void checkOrder(String lock, List<Store.Claim> before, List<Store.Claim> after) {
         long now = simulation.scheduler.now();
         List<String> staying = before.stream()
@@ -66,7 +69,7 @@ final class Fairness {
         });
     }
 
-    /** By tokens, because callbacks may overtake each other. */
+    /** Compares tokens, because callbacks may run out of order. */
     private void checkLocalOrder(Call served) {
         for (Call later : calls.subList(calls.indexOf(served) + 1, calls.size())) {
             if (later.host == served.host
@@ -83,8 +86,8 @@ final class Fairness {
         }
     }
 
-    /** Otherwise, callers of other instances that came later would go first. */
-    void checkPlaces() {
+    /** Checks that waiters have a claim in the store. Otherwise, later callers of other instances would go first. */
+    void checkWaitersHaveClaims() {
         long now = simulation.scheduler.now();
         for (Call call : calls) {
             if (call.result.isDone() || call.host.hasCrashed()) {
@@ -93,11 +96,11 @@ final class Fairness {
             if (simulation.store.claimsOf(call.lock).stream()
                     .anyMatch(claim -> claim.host() == call.host && claim.waits())) {
                 call.lastSeenInStore = Math.max(now, Faults.HEALED);
-            } else if (now - call.lastSeenInStore > LONGEST_WITHOUT_A_PLACE) {
+            } else if (now - call.lastSeenInStore > LONGEST_WITHOUT_A_CLAIM) {
                 simulation.history.violation(
-                        call.lock, "a caller of %s waits for %s without a place in the store", call.host, call.lock);
+                        call.lock, "a caller of %s waits for %s without a claim in the store", call.host, call.lock);
             }
         }
-        simulation.scheduler.after(250 * MILLIS, this::checkPlaces);
+        simulation.scheduler.after(250 * MILLIS, this::checkWaitersHaveClaims);
     }
 }

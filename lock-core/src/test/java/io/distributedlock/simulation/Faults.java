@@ -3,13 +3,13 @@ package io.distributedlock.simulation;
 import static io.distributedlock.simulation.Scheduler.MILLIS;
 import static io.distributedlock.simulation.Scheduler.SECONDS;
 
-/** Injects faults: at random times, and aimed at the moments in which a lock changes hands, is renewed or reaches a deadline. */
+/** Injects faults at random times, and at the moments when a lock changes hands, is renewed or reaches a deadline. */
 final class Faults {
 
-    /** Faults start before this time only. */
+    /** No fault starts at or after this time. */
     static final long END = 20 * SECONDS;
 
-    /** By then the last pause, partition and slow message are over. */
+    /** The time by which the last pause, partition and message delay have ended. */
     static final long HEALED = END + 12 * SECONDS;
 
     enum Kind {
@@ -39,7 +39,7 @@ final class Faults {
         return simulation.scheduler.now() < END;
     }
 
-    /** By how much the store's clock may still be set back. */
+    /** Returns how far the store's clock may still be set back. */
     long storeClockStepsLeft() {
         return storeClockStepsLeft;
     }
@@ -51,7 +51,7 @@ final class Faults {
         }
     }
 
-    /** Sometimes strikes now, before the host has the reply, or just after that. */
+    /** Sometimes injects a fault, either now, before the host has the reply, or shortly afterwards. */
     void aimAt(Host host) {
         if (areOn() && dice.oneIn(simulation.scenario.aimOneIn())) {
             if (dice.nextBoolean()) {
@@ -62,7 +62,7 @@ final class Faults {
         }
     }
 
-    /** Sometimes strikes just before a lease or a wait time ends. */
+    /** Sometimes injects a fault just before a lease or a wait time expires. */
     void aimAtDeadline(Host host, long nanosLeft) {
         simulation.scheduler.after(nanosLeft - dice.nextLong(3 * MILLIS), () -> aimAt(host));
     }

@@ -7,12 +7,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What happened in a run, up to its first violation. */
+/** The events of a run, up to its first violation. */
 final class History {
 
     private static final int SHOWN = Integer.getInteger("simulation.history", 30);
 
-    /** Formatted only after a failure. An event without a lock concerns all. */
+    /** Formatted only after a failure. An event without a lock name concerns all locks. */
     private record Event(long at, String lock, String format, List<Object> values) {
 
         @Override
@@ -57,7 +57,7 @@ final class History {
         });
     }
 
-    /** The same for two runs that did the same. */
+    /** Returns a hash of the events, which is equal for identical runs. */
     int fingerprint() {
         return Objects.hash(events.stream().map(Event::toString).toArray());
     }

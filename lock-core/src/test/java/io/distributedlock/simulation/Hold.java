@@ -12,8 +12,8 @@ final class Hold {
     final LockRequest request;
     final String holder;
 
-    /** When the engine last trusted the lease, in true time. */
-    long lastTrusted;
+    /** When the engine last considered the lease valid, in true time. */
+    long lastValid;
 
     /** Until when its minHoldTime keeps the lock, in true time. */
     long keptUntil;
@@ -39,8 +39,8 @@ final class Hold {
         return lease.mode() == LockMode.EXCLUSIVE;
     }
 
-    long nanosTrusted() {
-        return working && !instance.host.hasCrashed() ? instance.engine.nanosTrusted(lease) : 0;
+    long nanosValid() {
+        return working && !instance.host.hasCrashed() ? instance.engine.nanosValid(lease) : 0;
     }
 
     @Override

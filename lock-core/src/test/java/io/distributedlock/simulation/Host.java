@@ -18,8 +18,8 @@ final class Host extends TestTimer implements Environment {
     final Link link;
 
     /**
-     * Whether it can be suspended; otherwise its wall clock can be set back. A host that does both within one lease cannot know how
-     * much time has passed, as docs/reliability.md says.
+     * Whether the host can be suspended; if not, its wall clock can be set back instead. A host that suffers both
+     * within one lease cannot know how much time has passed (see docs/reliability.md).
      */
     final boolean suspends;
 
@@ -97,7 +97,10 @@ final class Host extends TestTimer implements Environment {
         return new UUID(simulation.dice.nextLong(), simulation.dice.nextLong());
     }
 
-    /** The rest of the world runs above this frame of the stack. So a call that blocks later returns first, and delays this one. */
+    /**
+     * Runs the rest of the simulation in nested stack frames. A call that blocks later therefore returns first, and
+     * delays this one.
+     */
     @Override
     public void park(long nanos) {
         scheduler.runFor(nanos);
@@ -145,7 +148,7 @@ final class Host extends TestTimer implements Environment {
         throw new UnsupportedOperationException("the core schedules no task with a result");
     }
 
-    /** Counts by the host's monotonic clock. */
+    /** A timer on the host's monotonic clock. */
     private final class Timer extends CompletableFuture<Void> implements ScheduledFuture<Void> {
 
         private final long due;
@@ -165,7 +168,7 @@ final class Host extends TestTimer implements Environment {
             }
         }
 
-        /** Without the exception that the superclass would create. */
+        /** Avoids the exception that the superclass would create. */
         @Override
         public boolean cancel(boolean mayInterrupt) {
             return complete(null);

@@ -59,7 +59,7 @@ final class Instance {
         return engine.isIdle() && !SimulatedBackends.remembersAClaim(backend);
     }
 
-    /** A leadership is a hold like any other, so two leaders are two holders. */
+    /** Records leadership as an ordinary hold, so two leaders are detected as two holders. */
     private final class Leadership implements LeaderElection.Listener {
 
         private Hold hold;

@@ -12,7 +12,7 @@ final class Link {
 
     private static final long LOST = -1;
 
-    /** Less than the time after which a backend takes a lost request for gone. */
+    /** The maximum latency. Less than the time after which a backend assumes that a lost request will never arrive. */
     private static final long SLOWEST = 3 * SECONDS;
 
     private static final long REPLY_TIMEOUT = 4 * SECONDS;
@@ -33,7 +33,7 @@ final class Link {
         partitionedUntil = simulation.scheduler.now() + nanos;
     }
 
-    /** The next message to the host is slow, and the last one for a while: the host has to live on what it says. */
+    /** Delays the next message to the host, then partitions the link, so that the host must rely on that message. */
     void delayThenPartition(long nanos) {
         nextReplyDelay = Math.min(nanos, SLOWEST);
     }
@@ -68,7 +68,7 @@ final class Link {
         }
     }
 
-    /** Does not block, as a Redis client. A request that timed out may reach the store later. */
+    /** Does not block, like a Redis client. A request that timed out may reach the store later. */
     <T> CompletableFuture<T> send(Supplier<T> request) {
         CompletableFuture<T> result = new CompletableFuture<>();
         long there = latency();

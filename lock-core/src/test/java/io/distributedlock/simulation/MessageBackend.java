@@ -15,10 +15,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
-/** The client of a {@link MessageStore}, on the real {@code AskingBackend}. Counts the lease in a message as the Redis backend does. */
+/**
+ * The client of a {@link MessageStore}, built on the real {@code AskingBackend}. Computes the lease of a grant message
+ * as the Redis backend does.
+ */
 final class MessageBackend extends SimulatedBackends.Asking {
 
-    /** A lost message is made up for by polling. */
+    /** The longest polling interval. Polling recovers from a lost message. */
     private static final long LONGEST_POLL_MICROS = 3_000_000;
 
     final Host host;
@@ -43,13 +46,13 @@ final class MessageBackend extends SimulatedBackends.Asking {
                     if (reply.getValue().isEmpty()) {
                         return new Reply.Gone();
                     }
-                    MessageStore.Answer answer = reply.getValue().get();
-                    if (answer.token() != 0) {
+                    MessageStore.AcquireReply result = reply.getValue().get();
+                    if (result.token() != 0) {
                         return new Reply.Granted(
-                                new LockGrant(claim, answer.token(), claim.tokens(), sent, claim.leaseTime()));
+                                new LockGrant(claim, result.token(), claim.tokens(), sent, claim.leaseTime()));
                     }
                     lastReplies.put(claim.holder(), new LastReply(sent, reply.getKey()));
-                    return new Reply.Taken(Duration.ofNanos(1000 * Math.min(answer.freeInMicros(), LONGEST_POLL_MICROS))
+                    return new Reply.Taken(Duration.ofNanos(1000 * Math.min(result.freeInMicros(), LONGEST_POLL_MICROS))
                             .plusMillis(20));
                 });
     }
@@ -105,7 +108,7 @@ final class MessageBackend extends SimulatedBackends.Asking {
                 note -> host.link.send(() -> store.writeNote(name, note)));
     }
 
-    /** The engine only words its messages by it. */
+    /** Returns no holders: the engine uses the result only in its messages. */
     @Override
     public CompletableFuture<LockInfo> inspect(String name) {
         return host.link.send(() -> new LockInfo(name, List.of(), List.of()));

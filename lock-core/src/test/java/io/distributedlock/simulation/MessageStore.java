@@ -16,10 +16,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Redis: the server keeps the queue, and sends a waiter its grant as a message. Each method is one atomic step of the server. */
+/**
+ * A model of Redis: the server keeps the queue, and sends a waiter its grant as a message. Each method is one atomic
+ * step of the server.
+ */
 final class MessageStore extends Store {
 
-    /** So long a waiter has the lock until it renews. */
+    /** The initial lease of a waiter that is handed the lock, until it renews. */
     private static final Duration CLAIM_TIME = Duration.ofSeconds(1);
 
     /**
@@ -28,7 +31,7 @@ final class MessageStore extends Store {
      * @param token 0 if others have the lock
      * @param freeInMicros when the next claim in the queue expires
      */
-    record Answer(long token, long freeInMicros) {}
+    record AcquireReply(long token, long freeInMicros) {}
 
     private static final class Entry {
         final LockClaim claim;
@@ -62,7 +65,7 @@ final class MessageStore extends Store {
     void cleanUp(Host host) {}
 
     /** Returns empty if the claim was released before this request arrived. */
-    Optional<Answer> acquire(MessageBackend client, LockClaim claim) {
+    Optional<AcquireReply> acquire(MessageBackend client, LockClaim claim) {
         if (tombstones.contains(claim.holder())) {
             return Optional.empty();
         }
@@ -73,7 +76,7 @@ final class MessageStore extends Store {
             });
             if (queue.indexOf(mine) < holders(queue)) {
                 grant(mine, claim.leaseTime());
-                return Optional.of(new Answer(mine.token, 0));
+                return Optional.of(new AcquireReply(mine.token, 0));
             }
             mine.ends = micros() + micros(claim.waitTime());
             long nextEnd = queue.stream()
@@ -81,7 +84,7 @@ final class MessageStore extends Store {
                     .mapToLong(entry -> entry.ends)
                     .min()
                     .orElseThrow();
-            return Optional.of(new Answer(0, nextEnd - micros()));
+            return Optional.of(new AcquireReply(0, nextEnd - micros()));
         });
     }
 
@@ -112,7 +115,7 @@ final class MessageStore extends Store {
         return notes.getOrDefault(lock, new Versioned<>(StoredNote.NONE, 0));
     }
 
-    /** By compare-and-set, as in ZooKeeper and etcd. */
+    /** Writes by compare-and-set, as in ZooKeeper and etcd. */
     boolean writeNote(String lock, Versioned<Integer> note) {
         boolean isCurrent = readNote(lock).version().equals(note.version());
         if (isCurrent) {

@@ -6,14 +6,14 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Reads and leaves notes, and checks that a stale note is refused and a confirmed one is not lost. Calls the backend, because
- * {@code Lease.leaveNote} blocks.
+ * Reads and writes notes, and checks that a stale note is rejected and a confirmed one is not lost. Calls the backend
+ * directly, because {@code Lease.leaveNote} blocks.
  */
 final class Notes {
 
     private final History history;
 
-    /** By lock: the greatest token with which the note was read or left, and with which it was left. */
+    /** Per lock, the greatest token that read or wrote the note; {@code writers} has the greatest that wrote it. */
     private final Map<String, Long> fences = new HashMap<>();
 
     private final Map<String, Long> writers = new HashMap<>();
@@ -35,7 +35,7 @@ final class Notes {
         });
     }
 
-    /** Also for a holder that has lost its lock: it may have been paused after its check. */
+    /** Writes even if the holder has lost its lock, because a holder may be paused after checking its lease. */
     void leave(LockBackend backend, Hold hold) {
         long fence = fences.getOrDefault(hold.lock(), 0L);
         backend.leaveNote(hold.lock(), hold.token(), "by " + hold.token()).thenAccept(accepted -> {

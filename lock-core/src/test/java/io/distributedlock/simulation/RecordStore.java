@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** A database or MongoDB: records that are replaced by compare-and-set, under the real {@link QueueBackend}. */
+/** A model of a database or MongoDB: records that the real {@link QueueBackend} replaces by compare-and-set. */
 final class RecordStore extends Store {
 
     private final Map<String, Stored> records = new TreeMap<>();
@@ -76,8 +76,8 @@ final class RecordStore extends Store {
     }
 
     /**
-     * Finds free records, and deletes them a little later if they still have that version. Real stores wait an hour, so that the clock
-     * is past the last token even if it is set back.
+     * Finds free records, and deletes them a little later if their version is unchanged. Real stores wait an hour, so
+     * that the clock is past the last token even if it is set back.
      */
     @Override
     void cleanUp(Host host) {
@@ -139,7 +139,7 @@ final class RecordStore extends Store {
         }
     }
 
-    /** A single thread: a task starts when the one before has returned. */
+    /** A single thread: each task starts when the previous one has returned. */
     private static final class Stripe implements Executor {
 
         private final Host host;

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Checks exclusion, permits, token order, lock-delay, minHoldTime, and that no lease is trusted for longer than the store keeps it. */
+/**
+ * Checks mutual exclusion, permits, token order, lock-delay and minHoldTime, and that no engine considers a lease valid
+ * for longer than the store keeps it.
+ */
 final class Safety {
 
     private final Simulation simulation;
@@ -26,8 +29,8 @@ final class Safety {
     }
 
     /**
-     * The one overlap that docs/backends.md admits for these faults: when the store's clock steps forward, the claims that are in the
-     * store at that moment expire early.
+     * Exempts the current claims from the checks. This is the only overlap that docs/backends.md allows for these
+     * faults: when the store's clock steps forward, the claims that are in the store at that moment expire early.
      */
     void excuseCurrentClaims() {
         simulation.store.allClaims().forEach(claim -> excused.add(claim.holder()));
@@ -38,21 +41,24 @@ final class Safety {
         return excused.contains(holder);
     }
 
-    /** A caller starts to work. One whose lease has already ended finds that out by {@code isHeld()}, and is no holder. */
+    /**
+     * Records that a caller starts to work. If its lease has already expired, {@code isHeld()} tells it so, and it does
+     * not count as a holder.
+     */
     void granted(Hold hold) {
-        if (hold.nanosTrusted() == 0 || excused.contains(hold.holder)) {
+        if (hold.nanosValid() == 0 || excused.contains(hold.holder)) {
             return;
         }
-        simulation.history.add(hold.lock(), "GRANT %s for %d ms", hold, hold.nanosTrusted() / MILLIS);
-        hold.lastTrusted = now();
-        // Less what the host's clock may run fast.
+        simulation.history.add(hold.lock(), "GRANT %s for %d ms", hold, hold.nanosValid() / MILLIS);
+        hold.lastValid = now();
+        // Subtracts 1% because the host's clock may run fast.
         hold.keptUntil = simulation.store.grantedAt(hold.holder)
                 + hold.request.minHoldTime().toNanos() / 100 * 99;
         holds.removeIf(other -> !occupies(other));
         checkExclusion(hold);
         checkToken(hold);
         holds.add(hold);
-        simulation.faults.aimAtDeadline(hold.instance.host, hold.nanosTrusted());
+        simulation.faults.aimAtDeadline(hold.instance.host, hold.nanosValid());
     }
 
     void released(Hold hold) {
@@ -60,11 +66,14 @@ final class Safety {
         hold.working = false;
     }
 
-    /** Whether others have to stay out: it holds, or may not know yet that it has lost the lock, or its minHoldTime is not over. */
+    /**
+     * Whether a hold excludes others: its lease is valid, its holder may not know yet that it has lost the lock, or its
+     * minHoldTime has not elapsed.
+     */
     private boolean occupies(Hold hold) {
         return !excused.contains(hold.holder)
-                && (hold.nanosTrusted() > 0
-                        || (hold.working && now() < hold.lastTrusted + lockDelay)
+                && (hold.nanosValid() > 0
+                        || (hold.working && now() < hold.lastValid + lockDelay)
                         || now() < hold.keptUntil);
     }
 
@@ -99,26 +108,26 @@ final class Safety {
         }
     }
 
-    /** Finds a wrong deadline at once, whether or not another instance happens to make use of it. */
+    /** Detects a wrong deadline immediately, even if no other instance happens to acquire the lock early. */
     void checkDeadlines() {
         for (Hold hold : holds) {
-            long trusted = hold.nanosTrusted();
-            if (trusted == 0 || excused.contains(hold.holder)) {
+            long valid = hold.nanosValid();
+            if (valid == 0 || excused.contains(hold.holder)) {
                 continue;
             }
-            hold.lastTrusted = now();
+            hold.lastValid = now();
             long kept = simulation
                     .store
                     .find(hold.lock(), hold.holder)
                     .filter(claim -> !claim.waits())
                     .map(claim -> claim.keptUntil() - lockDelay - now())
                     .orElse(0L);
-            if (trusted > kept) {
+            if (valid > kept) {
                 violation(
                         hold,
-                        "%s trusts its lease for %d ms, but the store keeps it for %d ms",
+                        "%s considers its lease valid for %d ms, but the store keeps it for %d ms",
                         hold,
-                        trusted / MILLIS,
+                        valid / MILLIS,
                         kept / MILLIS);
             }
         }

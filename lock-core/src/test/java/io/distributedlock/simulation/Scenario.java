@@ -8,16 +8,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The settings of one run. Each run has only some workloads and some faults: with all of them at once, one would hide what another
- * brings out.
+ * The settings of one run. Each run uses only some workloads and some faults: with all of them at once, one would mask
+ * the bugs that another exposes.
  *
  * @param grantsByMessage whether the store is a {@link MessageStore}
  * @param notifies whether a {@link RecordStore} notifies waiters, as PostgreSQL does, or they only poll
- * @param thinkNanos how long a caller pauses between two calls at most
- * @param longHoldOneIn how rarely a caller holds its lock for seconds
- * @param networkFaultOneIn how rarely a message is lost, and how rarely it is slow
- * @param aimOneIn how rarely a fault is aimed at a grant, renewal, release or deadline
- * @param crowdPermits with twice the callers, who mostly ask for this many permits alike; 0 = read locks; -1 = no such crowd
+ * @param thinkNanos the longest pause of a caller between two calls
+ * @param longHoldOneIn one in this many holds may last for seconds
+ * @param networkFaultOneIn one in this many messages is lost, and one in this many is delayed
+ * @param aimOneIn one in this many grants, renewals, releases and deadlines triggers a fault
+ * @param crowdPermits the permit limit that most calls request in a run with twice as many callers (a crowd); 0 = read
+ *     locks; -1 = no crowd
  */
 record Scenario(
         boolean grantsByMessage,
@@ -34,7 +35,7 @@ record Scenario(
         int aimOneIn,
         int crowdPermits) {
 
-    /** What callers do besides taking single exclusive locks. */
+    /** What callers do in addition to acquiring single exclusive locks. */
     enum Workload {
         SHARED,
         PERMITS,

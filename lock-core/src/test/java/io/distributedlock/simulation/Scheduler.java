@@ -18,7 +18,7 @@ final class Scheduler {
     private long scheduled;
     private boolean stopped;
 
-    /** Nanoseconds since the start of the run, as no clock in it knows them. */
+    /** Returns the true time: nanoseconds since the start of the run, which no simulated clock shows. */
     long now() {
         return now;
     }
@@ -31,7 +31,9 @@ final class Scheduler {
         afterEachEvent = check;
     }
 
-    /** An event may call this, too: that is how it blocks while everything else goes on. */
+    /**
+     * Runs the events that are due within this time. An event blocks by calling this method, while the others continue.
+     */
     void runFor(long nanos) {
         long until = now + nanos;
         while (!stopped && !events.isEmpty() && events.peek().at() <= until) {

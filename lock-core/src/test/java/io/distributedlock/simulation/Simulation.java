@@ -8,7 +8,7 @@ import java.util.List;
 /** One run: 20 s with faults, then calls that must all be served, then a check that nothing is left behind. */
 final class Simulation {
 
-    /** More than all callers need together, with the longest leases and lock-delays of crashed instances before them. */
+    /** Longer than all callers need together, even after the longest leases and lock-delays of crashed instances. */
     private static final long LONGEST_RECOVERY = 600 * SECONDS;
 
     /** More than a lease and a lock-delay, on a clock that was set back. */
@@ -50,7 +50,7 @@ final class Simulation {
         }
         scheduler.afterEachEvent(safety::checkDeadlines);
         scheduler.after(SECONDS, faults::strikeAtRandom);
-        scheduler.after(Faults.HEALED, fairness::checkPlaces);
+        scheduler.after(Faults.HEALED, fairness::checkWaitersHaveClaims);
     }
 
     private void startInstance() {

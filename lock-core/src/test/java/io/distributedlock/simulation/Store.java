@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What the two models of a store have in common: a clock, and a view of their claims for the checkers. */
+/** Base class of the two store models: a clock, and a view of the claims for the checkers. */
 abstract class Store {
 
     /**
      * A claim in the store.
      *
-     * @param token 0 while it waits
-     * @param keptUntil until when no instance can remove it, in true time
+     * @param token 0 while the claim is waiting
+     * @param keptUntil the true time before which no instance can remove the claim
      */
     record Claim(String holder, Host host, long token, long keptUntil) {
 
@@ -51,7 +51,7 @@ abstract class Store {
         clockOffset += nanos;
     }
 
-    /** When the store's clock will show this time if it does not step. */
+    /** Returns the true time at which the store's clock will show this value, unless it steps. */
     final long trueTimeOf(long storeMicros) {
         return simulation.scheduler.now() + (storeMicros - micros()) * 1000;
     }
@@ -78,7 +78,7 @@ abstract class Store {
         return grantedAt.get(holder);
     }
 
-    /** Called after each change of a lock. Shows it to the checkers, and lets the faults aim at it. */
+    /** Called after each change of a lock. Passes the change to the checkers, and may trigger a fault. */
     final void changed(String lock, Host by, List<Claim> after) {
         List<Claim> before = claimsOf(lock);
         simulation.history.add(lock, "%s writes %s: %s", by, lock, after);

@@ -1,5 +1,6 @@
 /**
- * A deterministic simulation: the real engines and backends of several instances, on one thread, in virtual time, driven by one seed.
+ * A deterministic simulation: the real engines and backends of several instances, on one thread, in virtual time,
+ * driven by one seed.
  *
  * <ul>
  *   <li>{@code Simulation} is one run. {@code Scenario} draws its settings from the seed.

@@ -14,15 +14,15 @@ class PlaceTests {
     @CsvSource({
         "'', 0, none of an empty queue",
         "x, 1, an exclusive claim",
-        "x x, 1, and no other beside it",
+        "x x, 1, and no other alongside it",
         "x s, 1, nor a reader",
         "s s s, 3, any number of readers",
-        "s x, 1, but no writer beside them",
+        "s x, 1, but no writer alongside them",
         "s x s, 1, nor a reader behind a writer that waits",
         "s2 s2 s2, 2, no more than the permits",
-        "s5 s5 s2 s5, 2, each counted against its own number",
+        "s5 s5 s2 s5, 2, each counted against its own limit",
         "s2 s2 s5, 3, which may be greater than that of the others",
-        "s s2 s2, 2, also beside holders without a limit",
+        "s s2 s2, 2, also alongside holders without a limit",
     })
     void holdersAreAlwaysTheFirstOfTheQueue(String queue, int holders, String because) {
         assertThat(Place.holders(Arrays.stream(queue.split(" "))

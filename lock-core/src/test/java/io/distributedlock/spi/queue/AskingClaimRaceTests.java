@@ -34,7 +34,7 @@ class AskingClaimRaceTests {
             .withWaitTime(Duration.ofSeconds(5));
     private static final LockGrant GRANT = new LockGrant(CLAIM, 7, 1, 0, CLAIM.leaseTime());
 
-    /** The first five are replies to the request that is under way. */
+    /** The first five are replies to the request in flight. */
     enum Event {
         GRANTED,
         TAKEN,
@@ -50,7 +50,7 @@ class AskingClaimRaceTests {
         }
     }
 
-    /** A notification also stands for the end of a polling interval. A request has only one reply. */
+    /** A notification also represents the end of a polling interval. A request has only one reply. */
     static Stream<Arguments> pairs() {
         return Stream.of(Event.values())
                 .flatMap(first -> Stream.of(Event.values())
@@ -99,14 +99,14 @@ class AskingClaimRaceTests {
             } catch (InterruptedException e) {
                 throw new AssertionError(e);
             }
-            boolean askedAgain = requests.size() > 1;
+            boolean polledAgain = requests.size() > 1;
             for (int i = 0; i < requests.size(); i++) {
                 requests.get(i).complete(new Reply.Taken(Duration.ofSeconds(1)));
             }
-            check(List.of(first, second), result, askedAgain || requests.size() > 1);
+            check(List.of(first, second), result, polledAgain || requests.size() > 1);
         }
 
-        private void check(List<Event> events, CompletableFuture<Optional<LockGrant>> result, boolean askedAgain) {
+        private void check(List<Event> events, CompletableFuture<Optional<LockGrant>> result, boolean polledAgain) {
             boolean granted = result.isDone()
                     && !result.isCompletedExceptionally()
                     && result.join().isPresent();
@@ -118,7 +118,7 @@ class AskingClaimRaceTests {
             require(!granted || removals == 0, "the caller has the lock, and its claim was removed from the store");
             require(granted || !events.contains(Event.GRANTED), "a grant was dropped");
             require(result.isDone() || !events.contains(Event.GRANT_BY_MESSAGE), "a grant by message was dropped");
-            require(result.isDone() || askedAgain || !events.contains(Event.NOTIFICATION), "a notification was lost");
+            require(result.isDone() || polledAgain || !events.contains(Event.NOTIFICATION), "a notification was lost");
             require(
                     granted || removals > 0 || !events.contains(Event.TAKEN_AFTER_THE_WAIT_TIME),
                     "a claim that timed out stays in the store");
@@ -165,7 +165,7 @@ class AskingClaimRaceTests {
 
         @Override
         public String description() {
-            return "a store that the test answers for";
+            return "a scripted store";
         }
 
         @Override

@@ -19,14 +19,14 @@ class LockQueueModelTests {
     private static final int STEPS = 60;
     private static final Duration LEASE = StoredText.LEASE;
 
-    /** A claim and when it goes by itself. */
-    private static final class Present {
+    /** A claim and its expiry time. */
+    private static final class Entry {
 
         final LockClaim claim;
         Duration ends;
         boolean holds;
 
-        Present(LockClaim claim, Duration ends) {
+        Entry(LockClaim claim, Duration ends) {
             this.claim = claim;
             this.ends = ends;
         }
@@ -34,14 +34,14 @@ class LockQueueModelTests {
 
     private static final class Model {
 
-        final List<Present> queue = new ArrayList<>();
+        final List<Entry> queue = new ArrayList<>();
         Duration now = Duration.ZERO;
 
-        /** Every claim that all before it leave room for. */
+        /** Removes expired claims, and grants the lock to each claim that is compatible with all claims ahead of it. */
         void settle() {
-            queue.removeIf(present -> present.ends.compareTo(now) <= 0);
+            queue.removeIf(entry -> entry.ends.compareTo(now) <= 0);
             for (int i = 0; i < queue.size() && hasRoom(i); i++) {
-                Present next = queue.get(i);
+                Entry next = queue.get(i);
                 if (!next.holds) {
                     next.holds = true;
                     next.ends = now.plusSeconds(2);
@@ -49,17 +49,17 @@ class LockQueueModelTests {
             }
         }
 
-        private boolean hasRoom(int place) {
-            LockClaim claim = queue.get(place).claim;
-            boolean besideReaders =
-                    queue.subList(0, place + 1).stream().allMatch(one -> one.claim.mode() == LockMode.SHARED);
-            return place == 0 || (besideReaders && (claim.permits() == 0 || place < claim.permits()));
+        private boolean hasRoom(int position) {
+            LockClaim claim = queue.get(position).claim;
+            boolean onlyReaders =
+                    queue.subList(0, position + 1).stream().allMatch(one -> one.claim.mode() == LockMode.SHARED);
+            return position == 0 || (onlyReaders && (claim.permits() == 0 || position < claim.permits()));
         }
 
         List<String> holders() {
             return queue.stream()
-                    .filter(present -> present.holds)
-                    .map(present -> present.claim.holder())
+                    .filter(entry -> entry.holds)
+                    .map(entry -> entry.claim.holder())
                     .toList();
         }
     }
@@ -96,15 +96,14 @@ class LockQueueModelTests {
     }
 
     private static String act(Random random, int step, StoredText lock, Model model) {
-        Present any = model.queue.isEmpty() ? null : model.queue.get(random.nextInt(model.queue.size()));
+        Entry any = model.queue.isEmpty() ? null : model.queue.get(random.nextInt(model.queue.size()));
         int choice = any == null ? 0 : random.nextInt(10);
         if (choice < 5) {
             LockClaim claim = random.nextInt(3) == 0
                     ? StoredText.exclusive("h" + step)
                     : StoredText.shared("h" + step, random.nextInt(4));
-            long waiters =
-                    model.queue.stream().filter(present -> !present.holds).count();
-            Present added = new Present(claim, model.now.plusSeconds(10).plusMillis(200 * Math.max(0, waiters - 8)));
+            long waiters = model.queue.stream().filter(entry -> !entry.holds).count();
+            Entry added = new Entry(claim, model.now.plusSeconds(10).plusMillis(200 * Math.max(0, waiters - 8)));
             model.queue.add(added);
             model.settle();
             if (added.holds) {
@@ -123,7 +122,7 @@ class LockQueueModelTests {
             assertThat(lock.renew(any.claim, lock.tokenOf(any.claim))).isTrue();
             return "renew " + any.claim;
         }
-        // Another claim polls now and then: dead ones are removed only when the lock is touched.
+        // Another claim polls occasionally: expired claims are removed only when the lock is accessed.
         Duration time = Duration.ofMillis(random.nextInt(4_000));
         model.now = model.now.plus(time);
         lock.pass(time);

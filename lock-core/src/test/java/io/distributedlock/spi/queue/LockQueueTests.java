@@ -81,7 +81,7 @@ class LockQueueTests {
     }
 
     @Test
-    void releaseCallsTheNextHolders() {
+    void releaseNotifiesTheNextHolders() {
         lock.ask(writer);
         lock.ask(reader);
         lock.ask(reader2);
@@ -104,7 +104,7 @@ class LockQueueTests {
     }
 
     @Test
-    void holderThatAsksAgainGetsTheSameTokenAndAFullLease() {
+    void holderThatRetriesGetsTheSameTokenAndAFullLease() {
         lock.ask(writer);
         long token = lock.tokenOf(writer);
         lock.pass(ofSeconds(5));
@@ -116,7 +116,7 @@ class LockQueueTests {
     }
 
     @Test
-    void claimThatDoesNotWaitGetsNoPlace() {
+    void claimThatDoesNotWaitIsNotQueued() {
         lock.ask(writer);
         String before = lock.text;
 
@@ -209,7 +209,7 @@ class LockQueueTests {
     }
 
     @Test
-    void placeKeptWithoutAnOwnerIsFreeInTimeWhenTheClockWasSetBack() {
+    void lockKeptWithoutAnOwnerIsFreeInTimeWhenTheClockWasSetBack() {
         lock.pass(ofHours(2)); // the clock stays positive
         lock.ask(writer);
         lock.release(writer, ofSeconds(30));
@@ -248,7 +248,7 @@ class LockQueueTests {
     }
 
     @Test
-    void waiterThatKeepsPollingKeepsItsPlace() {
+    void waiterThatKeepsPollingDoesNotExpire() {
         LockClaim waiter = writer2.withWaitTime(ofHours(1));
         lock.ask(writer.withLeaseTime(ofHours(1)));
         lock.ask(waiter);

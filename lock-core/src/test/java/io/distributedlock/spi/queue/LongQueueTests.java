@@ -40,7 +40,7 @@ class LongQueueTests {
                 .withWaitTime(ofSeconds(300));
     }
 
-    /** Takes some seconds of CPU time. */
+    /** Takes a few seconds of CPU time. */
     @Test
     @Tag("timing")
     void costsAtMostTwiceAsMuchPerGrantWithTenTimesTheInstances() {
@@ -148,10 +148,10 @@ class LongQueueTests {
     }
 
     private List<CompletableFuture<Optional<LockGrant>>> enqueue(QueueBackend instance, int count) {
-        var asked = IntStream.range(0, count)
+        var acquiring = IntStream.range(0, count)
                 .mapToObj(i -> instance.acquire(claim()))
                 .toList();
         store.advance(ofMillis(50));
-        return asked;
+        return acquiring;
     }
 }

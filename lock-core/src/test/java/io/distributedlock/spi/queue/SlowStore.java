@@ -26,8 +26,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
- * One record in virtual time, whose reads and writes take a while and so overlap. Each instance blocks on its own thread, but only one
- * thread runs at a time, so a run is deterministic.
+ * A store with one record, in virtual time, whose reads and writes have latency and therefore overlap. Each instance
+ * blocks on a dedicated thread, but only one thread runs at a time, so a run is deterministic.
  */
 final class SlowStore extends TestTimer implements Environment {
 
@@ -171,7 +171,7 @@ final class SlowStore extends TestTimer implements Environment {
             }
         }
 
-        /** Blocks for the way to the store, or back. */
+        /** Blocks for the one-way latency to or from the store. */
         void travel() {
             after(Duration.ofNanos(random.nextLong(roundTripNanos / 4, roundTripNanos * 3 / 4)), this::resume);
             mainTurn.release();

@@ -82,7 +82,7 @@ final class StoredText {
         return read().of(claim.holder()).token();
     }
 
-    /** It waits for a minute. */
+    /** An exclusive claim with a wait time of one minute. */
     static LockClaim exclusive(String holder) {
         HolderInfo info = new HolderInfo("application", "instance", "thread");
         return LockClaim.exclusive("lock", holder, LEASE, info).withWaitTime(Duration.ofMinutes(1));

@@ -62,13 +62,13 @@ class CallbackExecutorTests {
 
     @Test
     void callbacksRunWhenTheSystemAllowsNoFurtherThread() throws InterruptedException {
-        CountDownLatch mayGoOn = new CountDownLatch(1);
+        CountDownLatch mayProceed = new CountDownLatch(1);
         CountDownLatch isRunning = new CountDownLatch(1);
         CountDownLatch run = new CountDownLatch(3);
         executor.execute(() -> {
             isRunning.countDown();
-            awaitZero(mayGoOn);
-            Thread.currentThread().interrupt(); // is not for those after it
+            awaitZero(mayProceed);
+            Thread.currentThread().interrupt(); // must not affect later callbacks
         });
         assertThat(isRunning.await(30, SECONDS)).isTrue();
         outOfThreads = true;
@@ -79,7 +79,7 @@ class CallbackExecutorTests {
                 }
             });
         }
-        mayGoOn.countDown();
+        mayProceed.countDown();
         assertThat(run.await(30, SECONDS)).isTrue();
         assertThat(started).hasValue(1);
     }

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class DaemonThreadsTests {
 
-    /** A thread of a client may start them, which has any class loader or none. */
+    /** Daemon threads may be started by a store client's thread, which can have any context class loader, or none. */
     @Test
     void codeOfTheApplicationFindsItsClasses() {
         Thread caller = Thread.currentThread();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class StoredNoteTests {
 
     @Test
-    void aRefusedWriteIsDecidedAgainOnWhatTheOtherWriterLeft() {
+    void aConflictingWriteIsReevaluatedAgainstTheOtherWritersNote() {
         StoredNote ofALaterHolder = StoredNote.NONE.leftBy(8, "later");
         Iterator<StoredNote> reads = List.of(StoredNote.NONE, ofALaterHolder).iterator();
 

@@ -56,7 +56,7 @@ class TimerHeapTests {
     }
 
     @Test
-    void heirTakesThePlaceOfAnEntry() {
+    void successorTakesThePositionOfAnEntry() {
         Entry ended = put(START);
         put(START + 1);
         Entry successor = new Entry();
@@ -68,7 +68,7 @@ class TimerHeapTests {
     }
 
     @Test
-    void heirOfARemovedEntryHasNoPlace() {
+    void successorOfARemovedEntryIsNotAdded() {
         Entry successor = new Entry();
         schedule.replace(new Entry(), successor);
         assertThat(schedule.contains(successor)).isFalse();
