@@ -199,7 +199,7 @@ final class JobInstance implements AutoCloseable {
 
     void disconnect(Duration time) {
         inject(() -> {
-            proxy.breakDown();
+            proxy.goDown();
             pass(time);
             proxy.restore();
         });

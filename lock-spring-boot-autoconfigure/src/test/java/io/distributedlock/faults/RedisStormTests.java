@@ -127,7 +127,7 @@ class RedisStormTests {
         RedisServerExtension former = master;
         master = replica;
         replica = former;
-        address.leadTo(port(master));
+        address.redirectTo(port(master));
     }
 
     /** The server rejects the command during another failover, and before its replica has reconnected. */

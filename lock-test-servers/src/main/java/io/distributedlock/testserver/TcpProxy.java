@@ -43,7 +43,7 @@ public final class TcpProxy implements AutoCloseable {
     }
 
     /** Sends new connections to this server; open ones are not affected. */
-    public void leadTo(int port) {
+    public void redirectTo(int port) {
         serverPort = port;
     }
 
@@ -63,13 +63,13 @@ public final class TcpProxy implements AutoCloseable {
     }
 
     /** Breaks all connections; new ones break at once. */
-    public void breakDown() {
+    public void goDown() {
         broken = true;
         cut();
     }
 
-    /** Breaks connections like {@link #breakDown}, but leaves them half-open on the server's side. */
-    public void forsakeServer() {
+    /** Breaks connections like {@link #goDown}, but leaves them half-open on the server's side. */
+    public void goDownHalfOpen() {
         broken = true;
         halfOpen = true;
         sockets.stream().filter(socket -> socket.getLocalPort() == port()).forEach(TcpProxy::closeQuietly);
@@ -80,7 +80,7 @@ public final class TcpProxy implements AutoCloseable {
         return sockets.stream().anyMatch(socket -> !socket.isClosed());
     }
 
-    /** Accepts new connections again after {@link #breakDown} or {@link #forsakeServer}. */
+    /** Accepts new connections again after {@link #goDown} or {@link #goDownHalfOpen}. */
     public void restore() {
         broken = false;
         halfOpen = false;

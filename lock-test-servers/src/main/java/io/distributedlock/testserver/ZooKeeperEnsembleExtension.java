@@ -105,7 +105,7 @@ public final class ZooKeeperEnsembleExtension extends ServerExtension {
      * @param leader its number, from 0
      */
     public void isolate(int leader) {
-        links.get(leader).forsakeServer();
+        links.get(leader).goDownHalfOpen();
     }
 
     @Override

@@ -95,7 +95,7 @@ class EtcdFixture implements BackendFixture {
 
     @Override
     public AutoCloseable silence() {
-        proxy.breakDown();
+        proxy.goDown();
         return () -> {
             proxy.restore();
             await().atMost(Duration.ofSeconds(30))

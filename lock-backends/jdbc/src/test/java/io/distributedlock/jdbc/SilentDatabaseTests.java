@@ -33,7 +33,7 @@ class SilentDatabaseTests {
                         new TestDatabase(postgres.url().replace(successor.getAuthority(), address.address())))) {
             CompletableFuture<Optional<LockGrant>> waiting = client.backend().acquire(Client.claim("a"));
             try (Socket hung = silent.accept()) {
-                address.leadTo(successor.getPort());
+                address.redirectTo(successor.getPort());
 
                 assertThat(waiting.get(60, TimeUnit.SECONDS)).isPresent();
                 assertThat(hung.isConnected()).isTrue();

@@ -107,7 +107,7 @@ class StormTests {
                     long renewed = System.nanoTime() + LEASE.toNanos() / 2;
                     hold("name-0", lease, () -> {
                         if (System.nanoTime() - renewed > 0) {
-                            network.breakDown();
+                            network.goDown();
                         }
                         return true;
                     });

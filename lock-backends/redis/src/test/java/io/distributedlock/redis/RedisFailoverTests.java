@@ -33,7 +33,7 @@ class RedisFailoverTests extends AbstractRedisTests {
         RedisLockBackend near = closedAfterTheTest(redis.backend(next));
         RedisLockBackend moved = closedAfterTheTest(redis.backend(RedisURI.create("127.0.0.1", service.port())));
         held(moved::acquire, claim("opens both connections", LONG, LONG));
-        service.leadTo(next.getPort());
+        service.redirectTo(next.getPort());
         redis.commands().clientKill(KillArgs.Builder.typeNormal().skipme());
         Retry.untilReply(() -> moved.acquire(claim("opens one at the new server", LONG, Duration.ZERO)));
 
@@ -68,7 +68,7 @@ class RedisFailoverTests extends AbstractRedisTests {
         server.pause();
         try {
             assertThat(backend.acquire(claim("a", LONG, Duration.ZERO))).failsWithin(TIMEOUT);
-            service.leadTo(RedisURI.create(NEXT.uri()).getPort());
+            service.redirectTo(RedisURI.create(NEXT.uri()).getPort());
 
             await().atMost(TIMEOUT)
                     .until(() -> backend.acquire(claim("a", LONG, Duration.ZERO))

@@ -98,7 +98,7 @@ class ZooKeeperFaultTests {
         CompletableFuture<Optional<LockGrant>> waits = one.acquire(waitingClaim("a"));
         awaitWaiter("/locks/shop/a");
 
-        proxy.breakDown();
+        proxy.goDown();
         release(two, holder);
         proxy.restore();
 
@@ -112,7 +112,7 @@ class ZooKeeperFaultTests {
             LockClaim claim = claim("a");
             grant(backend, claim);
             long session = backend.session();
-            proxy.breakDown();
+            proxy.goDown();
             // Curator does this by itself after a session timeout without a connection.
             client.curator().getZookeeperClient().reset();
             proxy.restore();
@@ -133,7 +133,7 @@ class ZooKeeperFaultTests {
             ZooKeeperLockBackend backend = new ZooKeeperLockBackend(client.counting(requests), "/locks", "shop");
             LockClaim held = claim("a");
             grant(backend, held);
-            proxy.breakDown();
+            proxy.goDown();
             await().until(() -> !client.curator().getZookeeperClient().isConnected());
             requests.set(0);
 
@@ -213,7 +213,7 @@ class ZooKeeperFaultTests {
         long later = System.nanoTime();
         release(one, grant(one, claim("b")).claim());
 
-        proxy.breakDown();
+        proxy.goDown();
         await().until(() -> !one.isConnected());
 
         assertThat(get(one.renew(List.of(grant))))
@@ -236,7 +236,7 @@ class ZooKeeperFaultTests {
             // The first renewal comes at least 1.7 s after the grant.
             await().pollDelay(Duration.ofMillis(1500)).until(lease::isHeld);
 
-            proxy.breakDown();
+            proxy.goDown();
 
             // Counted from the grant, the lease would end after 6 s: two thirds of the session, less a margin.
             await().until(() -> {
@@ -351,7 +351,7 @@ class ZooKeeperFaultTests {
     @Test
     void anUnreachableServerIsNamedInTheException() throws Exception {
         LockClaim claim = claim("a");
-        proxy.breakDown();
+        proxy.goDown();
         await().until(() -> !one.isConnected());
 
         for (Duration wait : List.of(Duration.ZERO, Duration.ofMillis(100), Duration.ofSeconds(2))) {
@@ -386,7 +386,7 @@ class ZooKeeperFaultTests {
         one.close();
         one = new ZooKeeperLockBackend(new ZooKeeperSettings(proxy.address(), SESSION, SESSION, "/locks", "shop"));
         release(one, grant(one, claim("first")).claim());
-        proxy.breakDown();
+        proxy.goDown();
         await().until(() -> !one.isConnected());
         server.requests();
         List<CompletableFuture<Optional<LockGrant>>> callers = new ArrayList<>();
@@ -411,7 +411,7 @@ class ZooKeeperFaultTests {
         awaitWaiter("/locks/shop/a");
         long session = one.session();
 
-        proxy.breakDown();
+        proxy.goDown();
         assertThatThrownBy(() -> get(waits)).cause().hasMessageContaining("not connected");
         proxy.restore();
 

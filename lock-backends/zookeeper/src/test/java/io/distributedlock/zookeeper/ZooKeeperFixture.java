@@ -56,7 +56,7 @@ class ZooKeeperFixture implements BackendFixture {
     @Override
     public AutoCloseable silence() {
         long session = one.session();
-        proxy.breakDown();
+        proxy.goDown();
         return () -> {
             proxy.restore();
             awaitSessionAfter(session);

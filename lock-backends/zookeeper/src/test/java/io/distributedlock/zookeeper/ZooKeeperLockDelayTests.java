@@ -69,7 +69,7 @@ class ZooKeeperLockDelayTests {
         long expiry = silent.validFromNanos() + silent.lease().toNanos();
         CompletableFuture<Optional<LockGrant>> waits = two.acquire(waiting("a"));
 
-        proxy.breakDown();
+        proxy.goDown();
 
         LockGrant next = get(waits).orElseThrow();
         assertThat(since(expiry)).isBetween(DELAY, TIMEOUT);
@@ -168,7 +168,7 @@ class ZooKeeperLockDelayTests {
         await().until(() -> get(two.inspect("a")).waiters().size() == 2);
         assertThat(get(one.release(withdrawn, DELAY))).isFalse();
         assertThat(get(waited)).isEmpty();
-        proxy.breakDown();
+        proxy.goDown();
         await().atMost(TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> get(two.inspect("a")).waiters().size() == 0);

@@ -175,7 +175,7 @@ class ZooKeeperSharedLockTests {
         grant(one, writer);
         CompletableFuture<Optional<LockGrant>> reads = enter(two, shared(LOCK));
 
-        proxy.breakDown();
+        proxy.goDown();
         release(one, writer);
         proxy.restore();
 

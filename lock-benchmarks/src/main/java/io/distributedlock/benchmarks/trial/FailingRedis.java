@@ -69,7 +69,7 @@ final class FailingRedis implements FailingStore {
     public void failOver(List<TcpProxy> links) {
         servers.kill(0);
         on(1, RedisCommands::replicaofNoOne);
-        links.forEach(link -> link.leadTo(port(1)));
+        links.forEach(link -> link.redirectTo(port(1)));
     }
 
     @Override

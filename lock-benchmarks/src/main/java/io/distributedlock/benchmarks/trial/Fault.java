@@ -25,7 +25,7 @@ enum Fault {
     CUT_CONNECTION("cut-connection", "All connections of the holders break. New ones work after 3 s.") {
         @Override
         void inject(Site site) {
-            site.firstLink().breakDown();
+            site.firstLink().goDown();
             Pause.millis(3_000);
             site.firstLink().restore();
         }
@@ -34,7 +34,7 @@ enum Fault {
     CUT_OFF("cut-off", "The holders cannot reach the store for longer than a lease, and keep working.") {
         @Override
         void inject(Site site) {
-            site.firstLink().breakDown();
+            site.firstLink().goDown();
         }
 
         @Override

@@ -51,7 +51,7 @@ final class QuorumFixture implements BackendFixture {
         fixture.nodes.get(0).at(servers.get(last)).old().close();
         fixture.one.check().join();
         fixture.two.check().join();
-        dying.breakDown();
+        dying.goDown();
         fixture.proxies.add(dying);
         return fixture;
     }

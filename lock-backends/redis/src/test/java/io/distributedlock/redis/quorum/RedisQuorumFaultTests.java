@@ -85,7 +85,7 @@ class RedisQuorumFaultTests extends ClosingTests {
         LockClaim before = claim("a", LONGEST_LEASE, Duration.ZERO);
         LockGrant grant = held(one::acquire, before);
 
-        proxies.subList(0, 2).forEach(TcpProxy::breakDown);
+        proxies.subList(0, 2).forEach(TcpProxy::goDown);
 
         assertThat(one.renew(List.of(grant)).join()).hasOnlyElementsOfType(Renewal.Renewed.class);
         assertThat(two.acquire(claim("a", LONGEST_LEASE, Duration.ZERO)).join()).isEmpty();
@@ -98,7 +98,7 @@ class RedisQuorumFaultTests extends ClosingTests {
     void withoutAMajorityCallsFailAndSayWhichNodesAreMissing() {
         LockGrant grant = held(one::acquire, claim("a", LONGEST_LEASE, Duration.ZERO));
 
-        proxies.subList(0, 3).forEach(TcpProxy::breakDown);
+        proxies.subList(0, 3).forEach(TcpProxy::goDown);
 
         assertThat(one.acquire(claim("b", LONGEST_LEASE, Duration.ZERO)))
                 .failsWithin(TIMEOUT)

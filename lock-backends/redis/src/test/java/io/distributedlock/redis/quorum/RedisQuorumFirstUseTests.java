@@ -56,8 +56,8 @@ class RedisQuorumFirstUseTests {
     void warmUpDoesNotWaitWhileAMajorityIsDown() throws IOException {
         try (TcpProxy one = new TcpProxy(node(1).getPort());
                 TcpProxy two = new TcpProxy(node(2).getPort())) {
-            one.breakDown();
-            two.breakDown();
+            one.goDown();
+            two.goDown();
             List<RedisURI> nodes = List.of(
                     node(0), RedisURI.create("redis://" + one.address()), RedisURI.create("redis://" + two.address()));
             try (RedisQuorumLockBackend backend = backend("down", Duration.ofHours(1), nodes)) {

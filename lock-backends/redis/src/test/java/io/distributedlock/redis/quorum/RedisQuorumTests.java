@@ -112,7 +112,7 @@ class RedisQuorumTests extends ClosingTests {
         held(backend::acquire, claim);
         await().untilAsserted(() -> assertThat(nodes.get(0).stored.leftovers()).isNotEmpty());
 
-        proxy.breakDown();
+        proxy.goDown();
         assertThat(backend.release(claim, Duration.ZERO).join()).isTrue();
         proxy.restore();
 
@@ -129,7 +129,7 @@ class RedisQuorumTests extends ClosingTests {
         held(holding::acquire, first);
         CompletableFuture<Optional<LockGrant>> next = waiting.acquire(claim("a", LONG, LONG));
 
-        proxy.breakDown();
+        proxy.goDown();
         pass(Duration.ofMillis(1500)); // the claim keeps retrying, and withdraws its offers
         proxy.restore();
         await().ignoreExceptions().until(() -> waiting.check().join().findings().isEmpty());

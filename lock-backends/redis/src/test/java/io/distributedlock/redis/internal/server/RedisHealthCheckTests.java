@@ -201,7 +201,7 @@ class RedisHealthCheckTests extends AbstractRedisTests {
                     RedisLockBackend.builder(behindProxy).namespace("locks").build()) {
                 var unused = dead.acquire(claim("a", lease, lease));
                 awaitWaiters(one, 1);
-                network.breakDown();
+                network.goDown();
             }
             LockClaim waiter = claim("a", lease, lease);
             var waiting = two.acquire(waiter);
