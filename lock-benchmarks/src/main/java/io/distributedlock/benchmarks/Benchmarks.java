@@ -63,8 +63,7 @@ public final class Benchmarks {
         }
         boolean failed = report.violations() > 0 || report.hasFailed();
         if (failed) {
-            Console.print(
-                    "FAILED: mutual exclusion was violated, a token did not increase, one of our"
+            Console.print("FAILED: mutual exclusion was violated, a token did not increase, one of our"
                     + " locks failed, or a scenario was aborted; see the columns 'violations' and"
                     + " 'remark'");
         }
@@ -127,8 +126,8 @@ public final class Benchmarks {
     static List<String> header(Options options, List<String> servers, Duration took) {
         List<String> header = new ArrayList<>();
         header.add("Date: " + LocalDate.now(ZoneId.of("UTC")));
-        header.add("Cores: " + Runtime.getRuntime().availableProcessors() + ", " + System.getProperty("os.name")
-                + " " + System.getProperty("os.arch"));
+        header.add("Cores: " + Runtime.getRuntime().availableProcessors() + ", " + System.getProperty("os.name") + " "
+                + System.getProperty("os.arch"));
         header.add("JDK: " + Runtime.version());
         header.add("Servers: " + String.join(", ", servers));
         if (!options.network().isZero()) {

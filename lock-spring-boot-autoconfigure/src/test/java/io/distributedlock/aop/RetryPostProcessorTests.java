@@ -201,7 +201,8 @@ class RetryPostProcessorTests {
     void callThatDidNotGetTheLockIsRetried(String library) {
         run((mails, beans) -> {
             beans.getBean(Contention.class).begin(beans.getBean(LockManager.class));
-            assertThatThrownBy(() -> sender(library).accept(mails)).hasMessageContaining("the mail server is unavailable");
+            assertThatThrownBy(() -> sender(library).accept(mails))
+                    .hasMessageContaining("the mail server is unavailable");
             assertThat(mails.tokens()).hasSize(2);
         });
     }

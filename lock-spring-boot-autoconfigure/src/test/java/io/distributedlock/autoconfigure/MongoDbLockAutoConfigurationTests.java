@@ -63,8 +63,7 @@ class MongoDbLockAutoConfigurationTests {
     void missingClientIsNamed() {
         locks.run(context -> assertThat(context)
                 .getFailure()
-                .hasStackTraceContaining(
-                        "lock.backend=mongodb needs a MongoClient, but the application has none"));
+                .hasStackTraceContaining("lock.backend=mongodb needs a MongoClient, but the application has none"));
     }
 
     @ParameterizedTest

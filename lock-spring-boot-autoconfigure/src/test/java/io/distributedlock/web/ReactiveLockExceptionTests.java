@@ -116,7 +116,11 @@ class ReactiveLockExceptionTests {
             for (String path : List.of("/contended", "/deadlock", "/at-once", "/retried", "/function")) {
                 get(client, path).expectStatus().isEqualTo(409).expectHeader().valueEquals("Retry-After", "1");
             }
-            get(client, "/unavailable").expectStatus().isEqualTo(503).expectHeader().valueEquals("Retry-After", "1");
+            get(client, "/unavailable")
+                    .expectStatus()
+                    .isEqualTo(503)
+                    .expectHeader()
+                    .valueEquals("Retry-After", "1");
         });
     }
 

@@ -131,7 +131,9 @@ class ServletLockExceptionTests {
     void unreachableStoreRepliesServiceUnavailable() {
         with(
                 application,
-                client -> assertThat(client.get().uri("/unavailable")).hasStatus(503).hasHeader("Retry-After", "1"));
+                client -> assertThat(client.get().uri("/unavailable"))
+                        .hasStatus(503)
+                        .hasHeader("Retry-After", "1"));
     }
 
     @Test

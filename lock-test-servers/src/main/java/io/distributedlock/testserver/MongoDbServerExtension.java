@@ -148,7 +148,8 @@ public final class MongoDbServerExtension extends ServerExtension {
 
     private MongoDbProcess own(int member) {
         if (members.isEmpty()) {
-            throw new IllegalStateException("This MongoDB is not dedicated: register MongoDbServerExtension.replicaSet(1)");
+            throw new IllegalStateException(
+                    "This MongoDB is not dedicated: register MongoDbServerExtension.replicaSet(1)");
         }
         return members.get(member);
     }

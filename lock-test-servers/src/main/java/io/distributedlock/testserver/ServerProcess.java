@@ -71,7 +71,8 @@ abstract class ServerProcess {
                 .atMost(START_TIMEOUT)
                 .until(() -> {
                     if (!running().isAlive()) {
-                        throw new ServerStartException(name + " exited during startup: " + Files.readString(log()), null);
+                        throw new ServerStartException(
+                                name + " exited during startup: " + Files.readString(log()), null);
                     }
                     return isReady();
                 });

@@ -171,7 +171,6 @@ public final class ZooKeeperServerExtension extends ServerExtension {
 
     private TestingServer own(String done) {
         return Objects.requireNonNull(
-                server,
-                "This ZooKeeper is shared and cannot be " + done + ": register ZooKeeperServerExtension.own()");
+                server, "This ZooKeeper is shared and cannot be " + done + ": register ZooKeeperServerExtension.own()");
     }
 }

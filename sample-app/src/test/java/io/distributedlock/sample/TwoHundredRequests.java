@@ -40,7 +40,8 @@ abstract class TwoHundredRequests {
         shoppers = new Shopper(one.port(), two.port());
         // A quorum of servers that have just started grants no locks at first.
         await().atMost(Duration.ofMinutes(2))
-                .until(() -> shoppers.post("/orders/2/pay", 2).stream().allMatch(response -> response.statusCode() == 200));
+                .until(() ->
+                        shoppers.post("/orders/2/pay", 2).stream().allMatch(response -> response.statusCode() == 200));
     }
 
     @AfterAll
@@ -74,8 +75,12 @@ abstract class TwoHundredRequests {
     void sellWhatIsThereAndNoMore() throws Exception {
         List<HttpResponse<String>> responses = shoppers.post("/stock/chair/reserve", MANY);
 
-        assertThat(responses).filteredOn(response -> response.statusCode() == 201).hasSize(100);
-        assertThat(responses).filteredOn(response -> response.statusCode() == 422).hasSize(100);
+        assertThat(responses)
+                .filteredOn(response -> response.statusCode() == 201)
+                .hasSize(100);
+        assertThat(responses)
+                .filteredOn(response -> response.statusCode() == 422)
+                .hasSize(100);
         assertThat(chairs().get("quantity").asInt()).isZero();
         assertThat(chairs().get("reservations").asInt()).isEqualTo(100);
     }
@@ -93,8 +98,12 @@ abstract class TwoHundredRequests {
     void writeOneReport() throws Exception {
         List<HttpResponse<String>> responses = shoppers.post("/reports", 20);
 
-        assertThat(responses).filteredOn(response -> response.statusCode() == 201).hasSize(1);
-        assertThat(responses).filteredOn(response -> response.statusCode() == 200).hasSize(19);
+        assertThat(responses)
+                .filteredOn(response -> response.statusCode() == 201)
+                .hasSize(1);
+        assertThat(responses)
+                .filteredOn(response -> response.statusCode() == 200)
+                .hasSize(19);
         assertThat(shoppers.get("/reports")).hasSize(1);
     }
 

@@ -90,8 +90,7 @@ class RedisSharedTests extends AbstractRedisTests {
         backend.release(writer, Duration.ZERO).join();
 
         assertThat(readers)
-                .allSatisfy(
-                        reader -> assertThat(reader).succeedsWithin(TIMEOUT).matches(Optional::isPresent));
+                .allSatisfy(reader -> assertThat(reader).succeedsWithin(TIMEOUT).matches(Optional::isPresent));
     }
 
     @Test

@@ -4,8 +4,8 @@ import static io.distributedlock.zookeeper.BackendCalls.await;
 import static io.distributedlock.zookeeper.BackendCalls.claim;
 import static io.distributedlock.zookeeper.BackendCalls.get;
 import static io.distributedlock.zookeeper.BackendCalls.grant;
-import static io.distributedlock.zookeeper.BackendCalls.waitingClaim;
 import static io.distributedlock.zookeeper.BackendCalls.release;
+import static io.distributedlock.zookeeper.BackendCalls.waitingClaim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

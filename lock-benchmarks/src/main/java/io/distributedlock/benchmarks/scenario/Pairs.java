@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
-
 import java.util.stream.IntStream;
 
 /**
@@ -105,13 +104,15 @@ record Pairs(String name, Store store) implements Scenario {
         for (int round = 0; round < options.rounds(); round++) {
             Map<Metric, Double> before = totals(counts);
             Slice slice = alone.onOneName(client, "alone");
-            totals(counts).forEach((metric, total) -> costs.computeIfAbsent(metric, first -> new ArrayList<>())
-                    .add(perPair(total - before.getOrDefault(metric, 0.0), slice)));
+            totals(counts)
+                    .forEach((metric, total) -> costs.computeIfAbsent(metric, first -> new ArrayList<>())
+                            .add(perPair(total - before.getOrDefault(metric, 0.0), slice)));
             slices.add(slice);
         }
         if (adapter.has(Adapter.Trait.WAITS)) {
             long before = counts.now();
-            Slice slice = new LockLoad(Threads.platform(), Contended.THREADS, options.seconds(), 0).onOneName(client, "contended");
+            Slice slice = new LockLoad(Threads.platform(), Contended.THREADS, options.seconds(), 0)
+                    .onOneName(client, "contended");
             costs.put(Metric.STATEMENTS_CONTENDED, List.of(perPair((double) (counts.now() - before), slice)));
             slices.add(slice);
         }

@@ -34,8 +34,7 @@ public final class CommandCounts implements ServerCounts {
 
     @Override
     public OptionalDouble cpuSeconds() {
-        return OptionalDouble.of(CPU_TIME
-                .matcher(commands.info("cpu"))
+        return OptionalDouble.of(CPU_TIME.matcher(commands.info("cpu"))
                 .results()
                 .mapToDouble(time -> Double.parseDouble(time.group(1)))
                 .sum());

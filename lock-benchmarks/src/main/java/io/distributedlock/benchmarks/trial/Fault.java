@@ -43,8 +43,7 @@ enum Fault {
         }
     },
 
-    RESTARTED_STORE(
-            "restarted-store", "The store crashes (SIGKILL) and restarts after 1 s with its persisted data.") {
+    RESTARTED_STORE("restarted-store", "The store crashes (SIGKILL) and restarts after 1 s with its persisted data.") {
         @Override
         void inject(Site site) throws Exception {
             site.store().kill();

@@ -93,7 +93,9 @@ public final class Trial implements Scenario {
             site.prepare();
             fault.prepare(site);
             site.first().request("stay");
-            for (int i = 0; i < TIMEOUT_SECONDS && !site.first().request("undecided").equals("0"); i++) {
+            for (int i = 0;
+                    i < TIMEOUT_SECONDS && !site.first().request("undecided").equals("0");
+                    i++) {
                 Pause.millis(1_000);
             }
             fault.settle(site);

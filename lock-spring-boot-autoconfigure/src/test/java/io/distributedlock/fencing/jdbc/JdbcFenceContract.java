@@ -152,7 +152,8 @@ abstract class JdbcFenceContract {
             fence.enter("order", token(1, "z"));
         }
         Held first = new Held(token(5, "a"));
-        JdbcFence longWaitFence = database.fence().lockWait(Duration.ofMinutes(1)).build();
+        JdbcFence longWaitFence =
+                database.fence().lockWait(Duration.ofMinutes(1)).build();
         CompletableFuture<Void> greater = CompletableFuture.runAsync(() -> longWaitFence.enter("order", token(6, "b")));
         CompletableFuture<Void> smaller = CompletableFuture.runAsync(() -> longWaitFence.enter("order", token(4, "c")));
 
@@ -181,7 +182,8 @@ abstract class JdbcFenceContract {
     @Test
     void timeoutOfTheTransactionTakesPrecedence() {
         expectATimeout();
-        JdbcFence longWaitFence = database.fence().lockWait(Duration.ofMinutes(1)).build();
+        JdbcFence longWaitFence =
+                database.fence().lockWait(Duration.ofMinutes(1)).build();
         Held first = new Held(token(5, "a"));
         long began = System.nanoTime();
 
@@ -217,7 +219,8 @@ abstract class JdbcFenceContract {
 
     @Test
     void newTransactionDoesNotWaitForTheSuspendedOne() {
-        JdbcFence longWaitFence = database.fence().lockWait(Duration.ofMinutes(1)).build();
+        JdbcFence longWaitFence =
+                database.fence().lockWait(Duration.ofMinutes(1)).build();
         database.inTransaction(() -> {
             longWaitFence.enter("order", token(5, "a"));
             assertThatIllegalStateException()
@@ -234,7 +237,8 @@ abstract class JdbcFenceContract {
 
     @Test
     void deadlockIsNotReportedAsStale() {
-        JdbcFence longWaitFence = database.fence().lockWait(Duration.ofSeconds(30)).build();
+        JdbcFence longWaitFence =
+                database.fence().lockWait(Duration.ofSeconds(30)).build();
         longWaitFence.enter("a", token(1, "z"));
         longWaitFence.enter("b", token(1, "z"));
         CyclicBarrier bothHaveOne = new CyclicBarrier(2);
@@ -285,7 +289,8 @@ abstract class JdbcFenceContract {
 
     @Test
     void manyHoldersCanCreateTheSameMark() {
-        JdbcFence longWaitFence = database.fence().lockWait(Duration.ofMinutes(1)).build();
+        JdbcFence longWaitFence =
+                database.fence().lockWait(Duration.ofMinutes(1)).build();
         List<CompletableFuture<Void>> all = new ArrayList<>();
         for (int number : IntStream.rangeClosed(1, 16).toArray()) {
             all.add(CompletableFuture.runAsync(

@@ -77,7 +77,8 @@ abstract class JdbcFenceInnoDbContract extends JdbcFenceTransactionContract {
     @Test
     void lockWaitTimeoutOfTheServerEndsTheWait() {
         try (FenceDatabase shortTimeout = open("&sessionVariables=innodb_lock_wait_timeout=1")) {
-            JdbcFence longWaitFence = shortTimeout.fence().lockWait(Duration.ofMinutes(1)).build();
+            JdbcFence longWaitFence =
+                    shortTimeout.fence().lockWait(Duration.ofMinutes(1)).build();
             longWaitFence.enter("order", token(1, "z"));
             shortTimeout.inTransaction(() -> {
                 longWaitFence.enter("order", token(5, "a"));

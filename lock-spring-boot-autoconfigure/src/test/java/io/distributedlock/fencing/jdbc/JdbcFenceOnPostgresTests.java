@@ -46,7 +46,8 @@ class JdbcFenceOnPostgresTests extends JdbcFenceTransactionContract {
     /** The lock wait exceeds the default of 5s, so a lower bound on the elapsed time shows that the setting is used. */
     @Test
     void configuredLockWaitIsUsed() {
-        JdbcFence longWaitFence = database.fence().lockWait(Duration.ofSeconds(7)).build();
+        JdbcFence longWaitFence =
+                database.fence().lockWait(Duration.ofSeconds(7)).build();
         Held first = new Held(token(5, "a"));
         long began = System.nanoTime();
 
