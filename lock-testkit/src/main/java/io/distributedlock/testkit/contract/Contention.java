@@ -1,5 +1,6 @@
 package io.distributedlock.testkit.contract;
 
+import io.distributedlock.internal.Durations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
@@ -84,7 +85,7 @@ final class Contention {
         for (int turn = turnsLeft.getAndDecrement(); turn > 0; turn = turnsLeft.getAndDecrement()) {
             LockClaim claim = scene.withLongWait(claimOfTurn.apply(turn));
             LockGrant grant = scene.resultOf(scene.send(client, claim), scene.longLease())
-                    .orElseThrow(() -> new AssertionError("Not granted within " + claim.waitTime()));
+                    .orElseThrow(() -> new AssertionError("Not granted within " + Durations.format(claim.waitTime())));
             check(() -> section.accept(grant));
             if (Scene.hasExpired(grant)) {
                 overstayed = true;

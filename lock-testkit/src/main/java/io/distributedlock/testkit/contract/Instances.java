@@ -1,5 +1,6 @@
 package io.distributedlock.testkit.contract;
 
+import io.distributedlock.internal.Durations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -110,7 +111,7 @@ final class Instances implements AutoCloseable {
             }
             throw e;
         } catch (TimeoutException e) {
-            throw new AssertionError("No result within " + fixture.patience().multipliedBy(12), e);
+            throw new AssertionError("No result within " + Durations.format(fixture.patience().multipliedBy(12)), e);
         }
     }
 
