@@ -19,7 +19,7 @@ import java.util.TreeMap;
 record GrowthOptions(List<Store> stores, List<Part> parts, Map<Part, List<Integer>> sizes, int namesSeconds) {
 
     private static final String PREFIX = "bench.growth.";
-    private static final int NAMES_SECONDS = 60;
+    private static final int NAMES_SECONDS = 600;
 
     static GrowthOptions from(Properties properties) {
         Map<Part, List<Integer>> sizes = new TreeMap<>();
