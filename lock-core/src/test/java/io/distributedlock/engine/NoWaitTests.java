@@ -37,7 +37,7 @@ class NoWaitTests extends EngineFixture {
         assertThatThrownBy(acquiring::join)
                 .hasCauseInstanceOf(LockBackendException.class)
                 .hasMessageContaining("Test store at nowhere:1")
-                .hasMessageContaining("3000 ms");
+                .hasMessageContaining("no reply within 3s");
         backend.line = Line.UP;
     }
 }
