@@ -1,9 +1,9 @@
 package io.distributedlock.testkit.contract;
 
-import io.distributedlock.internal.Durations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.distributedlock.internal.Durations;
 import io.distributedlock.spi.LockBackend;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;

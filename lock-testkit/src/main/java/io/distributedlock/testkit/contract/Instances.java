@@ -1,6 +1,5 @@
 package io.distributedlock.testkit.contract;
 
-import io.distributedlock.internal.Durations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,6 +7,7 @@ import io.distributedlock.Lease;
 import io.distributedlock.LockRequest;
 import io.distributedlock.engine.LockEngine;
 import io.distributedlock.engine.LockEngineBuilder;
+import io.distributedlock.internal.Durations;
 import io.distributedlock.spi.LockBackend;
 import java.time.Duration;
 import java.util.UUID;
@@ -111,7 +111,8 @@ final class Instances implements AutoCloseable {
             }
             throw e;
         } catch (TimeoutException e) {
-            throw new AssertionError("No result within " + Durations.format(fixture.patience().multipliedBy(12)), e);
+            throw new AssertionError(
+                    "No result within " + Durations.format(fixture.patience().multipliedBy(12)), e);
         }
     }
 
