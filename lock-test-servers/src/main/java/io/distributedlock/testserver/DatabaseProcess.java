@@ -27,7 +27,7 @@ final class DatabaseProcess extends ServerProcess {
     DatabaseProcess(String name, Consumer<Process> shutdown) throws IOException {
         super(name);
         this.asUser = directory.giveToOrdinaryUser();
-        this.port = ServerDirectory.freePort();
+        this.port = ServerPorts.reserve();
         this.shutdown = shutdown;
     }
 

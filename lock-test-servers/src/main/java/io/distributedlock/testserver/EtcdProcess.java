@@ -13,8 +13,8 @@ final class EtcdProcess extends ServerProcess {
 
     private final Path binary;
     private final String name;
-    private final int port = ServerDirectory.freePort();
-    private final int peerPort = ServerDirectory.freePort();
+    private final int port = ServerPorts.reserve();
+    private final int peerPort = ServerPorts.reserve();
     private String cluster = "";
 
     private EtcdProcess(Path binary, String name) throws IOException {

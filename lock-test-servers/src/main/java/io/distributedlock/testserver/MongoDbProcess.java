@@ -24,7 +24,7 @@ final class MongoDbProcess extends ServerProcess {
 
     private final Path binary;
     private final List<String> options;
-    private final int port = ServerDirectory.freePort();
+    private final int port = ServerPorts.reserve();
 
     private MongoDbProcess(Path binary, List<String> options) throws IOException {
         super("mongod");

@@ -3,8 +3,6 @@ package io.distributedlock.testserver;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +18,7 @@ public final class RedisClusterExtension extends RedisGroup {
     private static final int SLOTS = 16_384;
     private static final int SLOTS_IN_A_LINE = 4_096; // Redis accepts inline commands of up to 64 KiB
     private static final int BUS_PORT_OFFSET = 10_000;
-    private static final int HIGHEST_PORT = 65_535;
+
     private static final Duration FORM_TIMEOUT = Duration.ofSeconds(60);
 
     private final int masters;
@@ -39,7 +37,7 @@ public final class RedisClusterExtension extends RedisGroup {
         for (int i = 0; i < 2 * masters; i++) {
             start(
                     binary,
-                    freePort(),
+                    reservePortWithBus(),
                     List.of(
                             "--cluster-enabled", "yes",
                             "--cluster-node-timeout", "2000",
@@ -90,17 +88,12 @@ public final class RedisClusterExtension extends RedisGroup {
         }
     }
 
-    /** The cluster bus uses a second port, 10 000 above the first. */
-    private static int freePort() throws IOException {
-        while (true) {
-            int port = ServerDirectory.freePort();
-            if (port + BUS_PORT_OFFSET <= HIGHEST_PORT) {
-                try (ServerSocket bus = new ServerSocket(port + BUS_PORT_OFFSET, 1, InetAddress.getLoopbackAddress())) {
-                    return port;
-                } catch (IOException taken) {
-                    // Try another pair.
-                }
-            }
-        }
+    /** The cluster bus uses a second port, 10,000 above the first. */
+    private static int reservePortWithBus() throws IOException {
+        int port;
+        do {
+            port = ServerPorts.reserve();
+        } while (!ServerPorts.isFree(port + BUS_PORT_OFFSET));
+        return port;
     }
 }

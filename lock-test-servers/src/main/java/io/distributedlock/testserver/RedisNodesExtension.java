@@ -20,7 +20,7 @@ public final class RedisNodesExtension extends RedisGroup {
     @Override
     String startAll(RedisBinary binary) throws IOException {
         for (int i = 0; i < count; i++) {
-            start(binary, ServerDirectory.freePort(), List.of());
+            start(binary, ServerPorts.reserve(), List.of());
         }
         return count + " servers at " + String.join(", ", uris());
     }

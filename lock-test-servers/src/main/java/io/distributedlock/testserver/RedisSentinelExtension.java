@@ -111,10 +111,10 @@ public final class RedisSentinelExtension extends RedisGroup {
     @Override
     String startAll(RedisBinary binary) throws IOException {
         for (int i = 0; i < SERVERS; i++) {
-            start(binary, ServerDirectory.freePort(), serverOptions());
+            start(binary, ServerPorts.reserve(), serverOptions());
         }
         for (int i = 0; i < SENTINELS; i++) {
-            start(binary, ServerDirectory.freePort(), sentinelOptions());
+            start(binary, ServerPorts.reserve(), sentinelOptions());
         }
         awaitPrimary(SERVERS - 1);
         for (RedisServerProcess sentinel : sentinels()) {

@@ -202,7 +202,7 @@ public final class RedisServerExtension extends ServerExtension {
             return false;
         }
         RedisServerProcess started = new RedisServerProcess(
-                binary.get().file(), ServerDirectory.freePort(), durable ? List.of("--appendonly", "yes") : List.of());
+                binary.get().file(), ServerPorts.reserve(), durable ? List.of("--appendonly", "yes") : List.of());
         process = started;
         started.environment(environment);
         started.start();

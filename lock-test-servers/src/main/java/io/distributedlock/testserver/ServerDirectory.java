@@ -1,8 +1,6 @@
 package io.distributedlock.testserver;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -21,12 +19,6 @@ record ServerDirectory(Path path) {
 
     static ServerDirectory create(String prefix) throws IOException {
         return new ServerDirectory(Files.createTempDirectory(prefix));
-    }
-
-    static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
-        }
     }
 
     /**

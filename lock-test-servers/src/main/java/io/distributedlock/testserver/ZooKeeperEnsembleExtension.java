@@ -136,7 +136,7 @@ public final class ZooKeeperEnsembleExtension extends ServerExtension {
         List<InstanceSpec> direct = new ArrayList<>();
         List<InstanceSpec> linked = new ArrayList<>();
         for (int i = 0; i < members; i++) {
-            InstanceSpec member = new InstanceSpec(null, -1, -1, -1, true, -1, -1, -1, configuration, "127.0.0.1");
+            InstanceSpec member = ZooKeeperInstances.create(configuration);
             TcpProxy link = new TcpProxy(member.getQuorumPort());
             links.add(link);
             direct.add(member);

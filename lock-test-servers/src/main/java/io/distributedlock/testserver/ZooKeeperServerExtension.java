@@ -1,11 +1,9 @@
 package io.distributedlock.testserver;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.apache.curator.test.InstanceSpec;
 import org.apache.curator.test.TestingServer;
 import org.jspecify.annotations.Nullable;
 
@@ -150,8 +148,7 @@ public final class ZooKeeperServerExtension extends ServerExtension {
 
     private boolean isInThisJvm(List<String> reasons) throws Exception {
         try {
-            TestingServer started = new TestingServer(
-                    new InstanceSpec(null, 0, -1, -1, true, -1, -1, -1, onLoopback(), "127.0.0.1"), true);
+            TestingServer started = new TestingServer(ZooKeeperInstances.create(CONFIGURATION), true);
             server = started;
             connectString = "127.0.0.1:" + started.getPort();
             flavour = "ZooKeeper in this JVM at " + connectString;
@@ -160,13 +157,6 @@ public final class ZooKeeperServerExtension extends ServerExtension {
             reasons.add("curator-test is not on the class path");
             return false;
         }
-    }
-
-    private static Map<String, Object> onLoopback() {
-        Map<String, Object> properties = new HashMap<>(CONFIGURATION);
-        properties.put("clientPortAddress", "127.0.0.1");
-        properties.put("maxClientCnxns", "0"); // all clients have this address, and the default allows 60
-        return properties;
     }
 
     private TestingServer own(String done) {

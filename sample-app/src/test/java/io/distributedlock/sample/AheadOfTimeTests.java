@@ -3,6 +3,7 @@ package io.distributedlock.sample;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.distributedlock.testserver.ServerPorts;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,7 +81,7 @@ class AheadOfTimeTests {
         compile.addAll(generatedSources());
         run("javac", compile);
 
-        int port = Prometheus.freePort();
+        int port = ServerPorts.reserve();
         List<String> sample = new ArrayList<>(
                 List.of("-Dspring.aot.enabled=true", SampleApplication.class.getName(), "--server.port=" + port));
         sample.addAll(options);

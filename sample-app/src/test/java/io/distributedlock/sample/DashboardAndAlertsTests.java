@@ -10,6 +10,7 @@ import io.distributedlock.Lease;
 import io.distributedlock.LockManager;
 import io.distributedlock.LockRequest;
 import io.distributedlock.observe.LockMetrics;
+import io.distributedlock.testserver.ServerPorts;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -79,7 +80,7 @@ class DashboardAndAlertsTests {
 
     @Test
     void queriesWorkWithoutData() throws IOException {
-        try (Prometheus prometheus = Prometheus.scraping(Prometheus.freePort(), directory)) {
+        try (Prometheus prometheus = Prometheus.scraping(ServerPorts.reserve(), directory)) {
             for (String query : dashboardQueries()) {
                 int series = query.endsWith("or vector(0)") ? 1 : 0;
                 assertThat(prometheus.query(query)).as(query).hasSize(series);

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.distributedlock.Lease;
 import io.distributedlock.LockManager;
 import io.distributedlock.LockRequest;
+import io.distributedlock.testserver.ServerPorts;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,7 +41,7 @@ class KilledInstanceTests {
         String[] properties = {
             "lock.backend=" + backend, "lock.lease-time=8s", "lock.zookeeper.session-timeout=8s",
         };
-        int port = freePort();
+        int port = ServerPorts.reserve();
         Shopper atTheFirst = new Shopper(port);
         Process first = startProcess(port, properties);
         try (Instance second = startWhenOpen(atTheFirst, properties)) {
@@ -80,7 +80,7 @@ class KilledInstanceTests {
     void theOtherResumesTheJobFromItsCheckpoint() throws Exception {
         String session = "lock.zookeeper.session-timeout=8s";
         String cron = "sample.reminder-cron=*/20 * * * * *";
-        int port = freePort();
+        int port = ServerPorts.reserve();
         Shopper atTheFirst = new Shopper(port);
         Process first = startProcess(port, session, cron, "sample.reminder-takes=6s");
         try {
@@ -153,11 +153,5 @@ class KilledInstanceTests {
                 .redirectErrorStream(true)
                 .redirectOutput(data.resolve("first.log").toFile())
                 .start();
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
     }
 }

@@ -3,8 +3,8 @@ package io.distributedlock.sample;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
+import io.distributedlock.testserver.ServerPorts;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -29,7 +29,7 @@ record Prometheus(Process process, int port) implements AutoCloseable {
                     metrics_path: /actuator/prometheus
                     static_configs: [{targets: ['127.0.0.1:%d']}]
                 """.formatted(application));
-        int port = freePort();
+        int port = ServerPorts.reserve();
         Process process = new ProcessBuilder(
                         "prometheus",
                         "--config.file=" + config,
@@ -44,12 +44,6 @@ record Prometheus(Process process, int port) implements AutoCloseable {
                 .ignoreExceptions()
                 .until(() -> prometheus.get("/-/ready").statusCode() == 200);
         return prometheus;
-    }
-
-    static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
     }
 
     /** {@return the series that the query finds now} */

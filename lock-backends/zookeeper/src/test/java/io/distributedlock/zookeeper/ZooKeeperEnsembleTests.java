@@ -11,8 +11,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
 import io.distributedlock.spi.Renewal;
+import io.distributedlock.testserver.ZooKeeperInstances;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.curator.test.InstanceSpec;
@@ -37,7 +39,10 @@ class ZooKeeperEnsembleTests {
 
     @BeforeAll
     static void startEnsemble() throws Exception {
-        ensemble = new TestingCluster(3);
+        ensemble = new TestingCluster(
+                ZooKeeperInstances.create(Map.of()),
+                ZooKeeperInstances.create(Map.of()),
+                ZooKeeperInstances.create(Map.of()));
         ensemble.start();
     }
 

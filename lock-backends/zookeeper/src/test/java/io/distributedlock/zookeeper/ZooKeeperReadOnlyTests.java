@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.distributedlock.spi.LockClaim;
+import io.distributedlock.testserver.ZooKeeperInstances;
 import java.time.Duration;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.apache.curator.test.InstanceSpec;
 import org.apache.curator.test.TestingCluster;
 import org.apache.zookeeper.ZooKeeper.States;
@@ -31,9 +31,10 @@ class ZooKeeperReadOnlyTests {
     @Test
     void aReadOnlyServerIsNamedAndGrantsTheLockOnceItCanWrite() throws Exception {
         System.setProperty(READ_ONLY_MODE, "true");
-        try (TestingCluster ensemble = new TestingCluster(IntStream.range(0, 3)
-                .mapToObj(server -> new InstanceSpec(null, -1, -1, -1, true, -1, -1, -1, SETTINGS))
-                .toList())) {
+        try (TestingCluster ensemble = new TestingCluster(
+                ZooKeeperInstances.create(SETTINGS),
+                ZooKeeperInstances.create(SETTINGS),
+                ZooKeeperInstances.create(SETTINGS))) {
             ensemble.start();
             InstanceSpec[] servers = ensemble.getInstances().toArray(InstanceSpec[]::new);
             ensemble.killServer(servers[1]);

@@ -1,0 +1,22 @@
+package io.distributedlock.testserver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+class ServerPortsTests {
+
+    @Test
+    void aReservedPortIsNotEphemeral() throws IOException {
+        assertThat(ServerPorts.reserve()).isBetween(1_024, 32_767);
+    }
+
+    @Test
+    void aPortStaysReservedWhileNoServerListensOnIt() throws IOException {
+        int port = ServerPorts.reserve();
+
+        assertThat(ServerPorts.reserve(port)).isNotEqualTo(port);
+        assertThat(ServerPorts.isFree(port)).isTrue();
+    }
+}
