@@ -213,7 +213,9 @@ final class HandOffChecks {
 
     /** Redis Cluster: a server cannot see subscribers, and a notification is not a grant. */
     private static Check cluster(String about) {
-        return implemented("Cluster: " + about).variant("Subscribers", "unknown").variant("Accept", "reply");
+        return implemented("Cluster: " + about)
+                .variant("Subscribers", "unknown")
+                .variant("Accept", "reply");
     }
 
     /** The implemented protocol, with two clients, one claim each, and no faults. */

@@ -42,7 +42,6 @@ class ProtocolModelTests {
                         LocalHandOffChecks.nightly(),
                         QuorumChecks.nightly())
                 : Stream.of(HandOffChecks.all(), LocalHandOffChecks.all(), QuorumChecks.all());
-        return lists.flatMap(List::stream)
-                .filter(check -> check.toString().contains(ONLY));
+        return lists.flatMap(List::stream).filter(check -> check.toString().contains(ONLY));
     }
 }

@@ -39,10 +39,7 @@ final class Tlc {
         Path directory = workspace.resolve(check.model() + "-" + Integer.toHexString(check.hashCode()));
         delete(directory);
         Files.createDirectories(directory);
-        Files.copy(
-                models.resolve(check.model() + ".tla"),
-                directory.resolve(check.model() + ".tla"),
-                REPLACE_EXISTING);
+        Files.copy(models.resolve(check.model() + ".tla"), directory.resolve(check.model() + ".tla"), REPLACE_EXISTING);
         Files.writeString(directory.resolve("check.cfg"), check.configuration());
         Path output = directory.resolve("output.txt");
 
