@@ -88,7 +88,7 @@ final class TlsProxy implements AutoCloseable {
                         // The client has disconnected, or the test has ended.
                     }
                 },
-                "tls-entrance");
+                "tls-proxy");
         thread.setDaemon(true);
         thread.start();
     }

@@ -1,7 +1,7 @@
 package io.distributedlock.benchmarks.growth;
 
 import io.distributedlock.benchmarks.adapter.Store;
-import java.util.Arrays;
+import io.distributedlock.benchmarks.scenario.Options;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,7 +25,7 @@ record GrowthOptions(List<Store> stores, List<Part> parts, Map<Part, List<Intege
         Map<Part, List<Integer>> sizes = new TreeMap<>();
         for (Part part : Part.values()) {
             String key = PREFIX + part.word();
-            List<Integer> given = words(properties, key).stream()
+            List<Integer> given = Options.list(properties, key).stream()
                     .map(word -> positive(key, word))
                     .distinct()
                     .sorted()
@@ -50,19 +50,12 @@ record GrowthOptions(List<Store> stores, List<Part> parts, Map<Part, List<Intege
 
     private static <E extends Enum<E>> List<E> chosen(Properties properties, String key, List<E> all) {
         List<String> known = all.stream().map(GrowthOptions::word).toList();
-        List<String> given = words(properties, key);
+        List<String> given = Options.list(properties, key);
         if (!known.containsAll(given)) {
             throw new IllegalArgumentException("%s must be one or more of %s, but was %s".formatted(key, known, given));
         }
         return all.stream()
                 .filter(each -> given.isEmpty() || given.contains(word(each)))
-                .toList();
-    }
-
-    private static List<String> words(Properties properties, String key) {
-        return Arrays.stream(properties.getProperty(key, "").split(","))
-                .map(String::strip)
-                .filter(word -> !word.isEmpty())
                 .toList();
     }
 

@@ -16,7 +16,12 @@ public record Slice(double seconds, List<Long> grants, long violations, String r
 
     /** Returns the throughput of all threads, in grants per second. */
     public double perSecond() {
-        return grants.stream().mapToLong(Long::longValue).sum() / seconds;
+        return totalGrants() / seconds;
+    }
+
+    /** Returns the grants of all threads. */
+    public long totalGrants() {
+        return grants.stream().mapToLong(Long::longValue).sum();
     }
 
     /**

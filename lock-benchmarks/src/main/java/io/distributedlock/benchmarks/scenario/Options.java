@@ -39,7 +39,8 @@ public record Options(
         return scenarios.contains("list");
     }
 
-    private static List<String> list(Properties properties, String key) {
+    /** Reads a comma-separated property, without blank entries. */
+    public static List<String> list(Properties properties, String key) {
         return Arrays.stream(properties.getProperty(key, "").split(","))
                 .map(String::strip)
                 .filter(name -> !name.isEmpty())

@@ -106,14 +106,14 @@ record Pairs(String name, Store store) implements Scenario {
             Slice slice = alone.onOneName(client, "alone");
             totals(counts)
                     .forEach((metric, total) -> costs.computeIfAbsent(metric, first -> new ArrayList<>())
-                            .add(perPair(total - before.getOrDefault(metric, 0.0), slice)));
+                            .add((total - before.getOrDefault(metric, 0.0)) / slice.totalGrants()));
             slices.add(slice);
         }
         if (adapter.has(Adapter.Trait.WAITS)) {
             long before = counts.now();
             Slice slice = new LockLoad(Threads.platform(), Contended.THREADS, options.seconds(), 0)
                     .onOneName(client, "contended");
-            costs.put(Metric.STATEMENTS_CONTENDED, List.of(perPair((double) (counts.now() - before), slice)));
+            costs.put(Metric.STATEMENTS_CONTENDED, List.of((double) (counts.now() - before) / slice.totalGrants()));
             slices.add(slice);
         }
         costs.forEach((metric, all) -> metrics.put(metric, Statistics.of(all)));
@@ -130,9 +130,5 @@ record Pairs(String name, Store store) implements Scenario {
                 .totalCpuDuration()
                 .ifPresent(time -> totals.put(Metric.CLIENT_MICROS, time.toNanos() / 1e3));
         return totals;
-    }
-
-    private static double perPair(double cost, Slice slice) {
-        return cost / slice.grants().stream().mapToLong(Long::longValue).sum();
     }
 }
