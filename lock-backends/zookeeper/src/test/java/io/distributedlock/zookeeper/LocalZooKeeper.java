@@ -1,9 +1,9 @@
 package io.distributedlock.zookeeper;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.proto.DeleteRequest;
 import org.apache.zookeeper.server.ContainerManager;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.NIOServerCnxnFactory;
@@ -36,7 +37,11 @@ final class LocalZooKeeper implements AutoCloseable {
         System.setProperty("zookeeper.digest.enabled", "false");
     }
 
-    private static final String PROOF = "proof";
+    /** The kind of a delete that only confirms the session, see {@link Requests#confirm}. */
+    static final String CONFIRM = "confirm";
+
+    /** The kind of a delete of an idle lock's node, see {@link LockNodeCache}. */
+    static final String DELETE_IDLE = "deleteIdle";
 
     private final Path directory;
     private final int tickMillis;
@@ -58,7 +63,7 @@ final class LocalZooKeeper implements AutoCloseable {
             @Override
             public void submitRequestNow(Request request) {
                 if (!NOT_OURS.contains(request.type)) {
-                    requests.merge(isProof(request) ? PROOF : Request.op2String(request.type), 1, Integer::sum);
+                    requests.merge(kindOf(request), 1, Integer::sum);
                     List<String> ofSession = recorded.get(request.sessionId);
                     if (ofSession != null) {
                         ofSession.add(Request.op2String(request.type));
@@ -143,32 +148,36 @@ final class LocalZooKeeper implements AutoCloseable {
         return List.copyOf(children);
     }
 
-    /** Returns the number of requests of each type since the last call. */
+    /** Returns the number of requests of each kind since the last call. */
     Map<String, Integer> requests() {
-        Map<String, Integer> since = takeRequests();
-        Integer proofs = since.remove(PROOF);
-        if (proofs != null) {
-            since.merge("delete", proofs, Integer::sum);
-        }
-        return since;
-    }
-
-    /** Like {@link #requests}, but without the deletes that confirm a session, whose number depends on timing. */
-    Map<String, Integer> requestsWithoutProofs() {
-        Map<String, Integer> since = takeRequests();
-        since.remove(PROOF);
-        return since;
-    }
-
-    private static boolean isProof(Request request) {
-        return request.type == OpCode.delete
-                && new String(request.readRequestBytes(), StandardCharsets.ISO_8859_1).contains("/#/#");
-    }
-
-    private Map<String, Integer> takeRequests() {
         Map<String, Integer> since = new TreeMap<>();
         requests.keySet().forEach(kind -> since.put(kind, requests.remove(kind)));
         return since;
+    }
+
+    /** Like {@link #requests}, but without the kinds that timers send: their number depends on how long a test takes. */
+    Map<String, Integer> foregroundRequests() {
+        Map<String, Integer> since = requests();
+        since.remove(CONFIRM);
+        since.remove(DELETE_IDLE);
+        return since;
+    }
+
+    private static String kindOf(Request request) {
+        if (request.type != OpCode.delete) {
+            return Request.op2String(request.type);
+        }
+        String path;
+        try {
+            path = request.readRequestRecord(DeleteRequest::new).getPath();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        if (path.endsWith("/#/#")) {
+            return CONFIRM;
+        }
+        // The name of a claim's node contains a '#'. Lock names have it escaped.
+        return path.contains("#") ? "delete" : DELETE_IDLE;
     }
 
     /** Returns a live list of the kinds of requests that a session sends from now on, in their order. */

@@ -57,7 +57,7 @@ class ZooKeeperHealthTests {
 
         assertThat(get(backend.check()).findings()).isEmpty();
 
-        assertThat(server.requests())
+        assertThat(server.foregroundRequests())
                 .isEqualTo(Map.of("sync", 1, "createContainer", 1, "create2", 1, "getChildren2", 1, "delete", 1));
         await().untilAsserted(() -> assertThat(server.children(base)).containsExactly("a"));
         assertThat(backend.claims()).isEqualTo(1);

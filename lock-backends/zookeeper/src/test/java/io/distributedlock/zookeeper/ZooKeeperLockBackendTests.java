@@ -206,7 +206,7 @@ class ZooKeeperLockBackendTests {
 
         assertThat(get(one.renew(grants))).hasSize(50).allMatch(Renewal.Renewed.class::isInstance);
 
-        assertThat(server.requests()).isEqualTo(Map.of("delete", 1));
+        assertThat(server.requests()).isEqualTo(Map.of(LocalZooKeeper.CONFIRM, 1));
     }
 
     @Test

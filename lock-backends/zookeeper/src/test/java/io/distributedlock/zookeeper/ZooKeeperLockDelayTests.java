@@ -202,7 +202,7 @@ class ZooKeeperLockDelayTests {
 
         release(one, grant(one, delayed("first")).claim());
 
-        assertThat(server.requestsWithoutProofs()).isEqualTo(Map.of("create2", 1, "getChildren2", 1, "delete", 1));
+        assertThat(server.foregroundRequests()).isEqualTo(Map.of("create2", 1, "getChildren2", 1, "delete", 1));
     }
 
     private static LockClaim delayed(String name) {

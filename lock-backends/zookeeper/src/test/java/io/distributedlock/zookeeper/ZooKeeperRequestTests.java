@@ -6,6 +6,8 @@ import static io.distributedlock.zookeeper.BackendCalls.get;
 import static io.distributedlock.zookeeper.BackendCalls.grant;
 import static io.distributedlock.zookeeper.BackendCalls.release;
 import static io.distributedlock.zookeeper.BackendCalls.waitingClaim;
+import static io.distributedlock.zookeeper.LocalZooKeeper.CONFIRM;
+import static io.distributedlock.zookeeper.LocalZooKeeper.DELETE_IDLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.distributedlock.spi.LockClaim;
@@ -68,7 +70,7 @@ class ZooKeeperRequestTests {
             release(one, grant(one, claim(LOCK)).claim());
         }
 
-        assertThat(server.requestsWithoutProofs()).isEqualTo(Map.of("create2", 10, "getChildren2", 10, "delete", 10));
+        assertThat(server.foregroundRequests()).isEqualTo(Map.of("create2", 10, "getChildren2", 10, "delete", 10));
     }
 
     @Test
@@ -80,12 +82,14 @@ class ZooKeeperRequestTests {
 
         LockClaim claim = claim(LOCK);
         grant(one, claim);
-        assertThat(server.requestsWithoutProofs())
+        assertThat(server.foregroundRequests())
                 .isEqualTo(Map.of("createContainer", 1, "create2", 1, "getChildren2", 1));
         release(one, claim);
 
         await().untilAsserted(() -> assertThat(server.children(base)).isEmpty());
-        assertThat(server.requestsWithoutProofs()).isEqualTo(Map.of("delete", 2));
+        Map<String, Integer> requests = server.requests();
+        requests.remove(CONFIRM);
+        assertThat(requests).isEqualTo(Map.of("delete", 1, DELETE_IDLE, 1));
     }
 
     @Test
@@ -112,7 +116,7 @@ class ZooKeeperRequestTests {
 
         List<Waiting> queue = queue(waiters);
 
-        Map<String, Integer> requests = server.requestsWithoutProofs();
+        Map<String, Integer> requests = server.foregroundRequests();
         // Each instance creates the lock's node once, whether it exists or not.
         assertThat(requests.getOrDefault("createContainer", 0)).isLessThan(all.size());
         requests.remove("createContainer");
@@ -125,7 +129,7 @@ class ZooKeeperRequestTests {
             last = token;
             assertThat(waiting.release()).isTrue();
         }
-        assertThat(server.requestsWithoutProofs()).isEqualTo(Map.of("delete", 1, "multi", waiters));
+        assertThat(server.foregroundRequests()).isEqualTo(Map.of("delete", 1, "multi", waiters));
     }
 
     @Test
@@ -145,15 +149,15 @@ class ZooKeeperRequestTests {
 
             Map<String, Integer> requests = server.requests();
             long tenths = (System.nanoTime() - start) / (session.toNanos() / 10);
-            assertThat(requests).containsOnlyKeys("delete");
-            assertThat(requests.get("delete")).isBetween(1, (int) tenths + 1);
+            assertThat(requests).containsOnlyKeys(CONFIRM);
+            assertThat(requests.get(CONFIRM)).isBetween(1, (int) tenths + 1);
 
             for (LockClaim claim : held) {
                 release(holder, claim);
             }
             server.requests();
             await().pollDelay(Duration.ofMillis(500)).until(() -> true);
-            assertThat(server.requests()).isEmpty();
+            assertThat(server.requests().keySet()).isSubsetOf(DELETE_IDLE);
         }
     }
 
@@ -171,10 +175,11 @@ class ZooKeeperRequestTests {
 
         assertThat(get(waiting.result()).orElseThrow().validFromNanos() - before)
                 .isNotNegative();
-        // The release and the proof; on a slow machine, a heartbeat of the first holder, too.
-        assertThat(server.requests())
-                .containsOnlyKeys("delete")
-                .hasEntrySatisfying("delete", count -> assertThat(count).isBetween(2, 3));
+        Map<String, Integer> requests = server.requests();
+        requests.remove(DELETE_IDLE);
+        assertThat(requests).containsOnlyKeys("delete", CONFIRM).containsEntry("delete", 1);
+        // On a slow machine, the first holder sends a heartbeat, too.
+        assertThat(requests.get(CONFIRM)).isBetween(1, 2);
     }
 
     @Test
@@ -188,7 +193,7 @@ class ZooKeeperRequestTests {
         assertThat(queue.get(2).release()).isFalse();
 
         await().until(() -> watches(queue.get(3), path(queue.get(1))));
-        assertThat(server.requestsWithoutProofs()).isEqualTo(Map.of("delete", 1, "getData", 1, "checkWatches", 1));
+        assertThat(server.foregroundRequests()).isEqualTo(Map.of("delete", 1, "getData", 1, "checkWatches", 1));
         assertThat(queue.get(3).result()).isNotDone();
         release(one, holder);
         queue.get(0).token();

@@ -78,7 +78,7 @@ class ZooKeeperSharedLockTests {
 
         release(one, grant(one, shared(LOCK)).claim());
 
-        assertThat(server.requestsWithoutProofs()).isEqualTo(Map.of("create2", 1, "getChildren2", 1, "delete", 1));
+        assertThat(server.foregroundRequests()).isEqualTo(Map.of("create2", 1, "getChildren2", 1, "delete", 1));
     }
 
     @Test
@@ -97,7 +97,7 @@ class ZooKeeperSharedLockTests {
         for (CompletableFuture<Optional<LockGrant>> reader : readers) {
             assertThat(get(reader)).isPresent();
         }
-        assertThat(server.requestsWithoutProofs()).isEqualTo(Map.of("delete", 1, "getChildren2", 1));
+        assertThat(server.foregroundRequests()).isEqualTo(Map.of("delete", 1, "getChildren2", 1));
     }
 
     @Test
