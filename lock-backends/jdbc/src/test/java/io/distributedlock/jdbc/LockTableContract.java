@@ -35,7 +35,7 @@ abstract class LockTableContract {
 
     private final SQLException lost = new SQLException("The reply was lost");
     private final Replies replies = new Replies();
-    private LockTable one;
+    LockTable one;
     private LockTable two;
 
     abstract TestDatabase database();
@@ -64,7 +64,7 @@ abstract class LockTableContract {
         }
     }
 
-    private void age(Duration time) throws SQLException {
+    void age(Duration time) throws SQLException {
         database().execute("update distributed_lock set written = written - " + time.toNanos() / 1_000);
     }
 
@@ -260,7 +260,7 @@ abstract class LockTableContract {
         assertThat(rows()).isEqualTo(LockTable.CLEANUP_BATCH);
     }
 
-    private void insertMany(String name, int count) throws SQLException {
+    void insertMany(String name, int count) throws SQLException {
         long now = two.write(PREFIX, new Write(name + 1000, 0, 1, FREE)).orElseThrow();
         database()
                 .execute(IntStream.range(1001, 1000 + count)
@@ -269,7 +269,7 @@ abstract class LockTableContract {
                                 ", ", "insert into distributed_lock (name, version, written, queue) values ", "")));
     }
 
-    private int rows() throws SQLException {
+    int rows() throws SQLException {
         try (Statement statement = two.connection().createStatement();
                 ResultSet count = statement.executeQuery("select count(*) from distributed_lock")) {
             count.next();
