@@ -13,17 +13,26 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("the JDBC backend")
 class JdbcLockBackendTests {
 
-    private final TestDatabase database = TestDatabase.h2();
+    /** A separate database for each test, because cleanup deletes the rows of all namespaces. */
+    private final TestDatabase database = new TestDatabase("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+
     private final JdbcLockBackend backend = new JdbcLockBackend(database, "sweep", TestDatabase.TABLE);
+
+    @BeforeEach
+    void createTable() {
+        database.createTable();
+    }
 
     @AfterEach
     void close() {
@@ -97,19 +106,15 @@ class JdbcLockBackendTests {
 
     @Test
     void opensAllConnectionsAtTheFirstCheck() throws Exception {
-        TestDatabase own = new TestDatabase("jdbc:h2:mem:connections;DB_CLOSE_DELAY=-1");
-        own.createTable();
-        try (JdbcLockBackend connecting = new JdbcLockBackend(own, "test", TestDatabase.TABLE)) {
-            connecting.check().get(30, TimeUnit.SECONDS);
-            int opened = count(own, "information_schema.sessions");
+        backend.check().get(30, TimeUnit.SECONDS);
+        int opened = count("information_schema.sessions");
 
-            for (String name : List.of("free", "held")) { // which are locks of different threads
-                connecting.acquire(claim(name)).get(30, TimeUnit.SECONDS);
-                connecting.release(claim(name), Duration.ZERO).get(30, TimeUnit.SECONDS);
-            }
-
-            assertThat(count(own, "information_schema.sessions")).isEqualTo(opened);
+        for (String name : List.of("free", "held")) { // which are locks of different threads
+            backend.acquire(claim(name)).get(30, TimeUnit.SECONDS);
+            backend.release(claim(name), Duration.ZERO).get(30, TimeUnit.SECONDS);
         }
+
+        assertThat(count("information_schema.sessions")).isEqualTo(opened);
     }
 
     @Test
@@ -137,10 +142,10 @@ class JdbcLockBackendTests {
     }
 
     private int rows() throws SQLException {
-        return count(database, "distributed_lock where name like 'sweep:%' and name <> 'sweep:'");
+        return count(TestDatabase.TABLE);
     }
 
-    private static int count(TestDatabase database, String what) throws SQLException {
+    private int count(String what) throws SQLException {
         try (Connection connection = database.getConnection();
                 Statement statement = connection.createStatement();
                 ResultSet count = statement.executeQuery("select count(*) from " + what)) {
