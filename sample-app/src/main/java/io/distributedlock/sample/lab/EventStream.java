@@ -72,8 +72,9 @@ class EventStream {
             first.add(json.writeValueAsString(LabEvent.settings(settings)));
         }
         past.forEach(sent -> first.add(sent.json()));
-        Visitor visitor = new Visitor(first, this::left);
-        SseEmitter emitter = visitor.open();
+        SseEmitter emitter = new SseEmitter(0L); // no timeout
+        Visitor visitor = new Visitor(emitter, first, this::left);
+        visitor.open();
         visitors.add(visitor);
         countVisitors();
         if (closed) {

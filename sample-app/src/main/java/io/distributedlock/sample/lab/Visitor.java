@@ -16,7 +16,7 @@ final class Visitor {
     /** A dead connection is only detected when something is written to it. */
     private static final long HEARTBEAT_SECONDS = 10;
 
-    private final SseEmitter emitter = new SseEmitter(0L);
+    private final SseEmitter emitter;
     private final BlockingQueue<String> unsent = new LinkedBlockingQueue<>(MAX_UNSENT);
     private final Thread thread = new Thread(this::run, "laboratory-visitor");
     private final Consumer<Visitor> left;
@@ -25,18 +25,19 @@ final class Visitor {
     /**
      * Creates a visitor. Sending starts with {@link #open()}.
      *
+     * @param emitter the response to the page
      * @param events the events to send first
      * @param left called when the page is closed
      */
-    Visitor(List<String> events, Consumer<Visitor> left) {
+    Visitor(SseEmitter emitter, List<String> events, Consumer<Visitor> left) {
+        this.emitter = emitter;
         unsent.addAll(events);
         this.left = left;
         thread.setDaemon(true);
     }
 
-    SseEmitter open() {
+    void open() {
         thread.start();
-        return emitter;
     }
 
     /** Queues an event. A page that cannot keep up is disconnected; it reconnects and gets the current state. */
@@ -65,11 +66,11 @@ final class Visitor {
                                 ? SseEmitter.event().comment("")
                                 : SseEmitter.event().data(event));
             }
+            emitter.complete();
         } catch (IOException | IllegalStateException | InterruptedException e) {
-            // The page is closed.
+            // The page is closed, and the server ends the request. Completing it here would race with that.
         } finally {
             left.accept(this);
-            emitter.complete();
         }
     }
 }
