@@ -7,10 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.distributedlock.HolderInfo;
 import io.distributedlock.spi.BackendStatus;
 import io.distributedlock.spi.LockClaim;
-import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -107,14 +104,14 @@ class JdbcLockBackendTests {
     @Test
     void opensAllConnectionsAtTheFirstCheck() throws Exception {
         backend.check().get(30, TimeUnit.SECONDS);
-        int opened = count("information_schema.sessions");
+        int opened = database.count("information_schema.sessions");
 
         for (String name : List.of("free", "held")) { // which are locks of different threads
             backend.acquire(claim(name)).get(30, TimeUnit.SECONDS);
             backend.release(claim(name), Duration.ZERO).get(30, TimeUnit.SECONDS);
         }
 
-        assertThat(count("information_schema.sessions")).isEqualTo(opened);
+        assertThat(database.count("information_schema.sessions")).isEqualTo(opened);
     }
 
     @Test
@@ -142,15 +139,6 @@ class JdbcLockBackendTests {
     }
 
     private int rows() throws SQLException {
-        return count(TestDatabase.TABLE);
-    }
-
-    private int count(String what) throws SQLException {
-        try (Connection connection = database.getConnection();
-                Statement statement = connection.createStatement();
-                ResultSet count = statement.executeQuery("select count(*) from " + what)) {
-            count.next();
-            return count.getInt(1);
-        }
+        return database.count(TestDatabase.TABLE);
     }
 }

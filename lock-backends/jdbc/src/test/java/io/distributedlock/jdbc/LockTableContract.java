@@ -7,7 +7,6 @@ import io.distributedlock.LockInfo;
 import io.distributedlock.spi.queue.QueueBackend.Stored;
 import io.distributedlock.spi.queue.QueueBackend.Write;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -270,11 +269,7 @@ abstract class LockTableContract {
     }
 
     int rows() throws SQLException {
-        try (Statement statement = two.connection().createStatement();
-                ResultSet count = statement.executeQuery("select count(*) from distributed_lock")) {
-            count.next();
-            return count.getInt(1);
-        }
+        return database().count(TestDatabase.TABLE);
     }
 
     @Test

@@ -45,6 +45,16 @@ record TestDatabase(String url) implements DataSource {
         }
     }
 
+    /** Counts the rows of a table, whose name may be followed by a {@code where} clause. */
+    int count(String from) throws SQLException {
+        try (Connection connection = getConnection();
+                Statement statement = connection.createStatement();
+                ResultSet count = statement.executeQuery("select count(*) from " + from)) {
+            count.next();
+            return count.getInt(1);
+        }
+    }
+
     /** Terminates all other connections to a MySQL or MariaDB server. */
     void endMySqlConnections() throws SQLException {
         try (Connection connection = getConnection();

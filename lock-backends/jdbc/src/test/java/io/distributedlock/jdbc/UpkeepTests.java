@@ -11,9 +11,6 @@ import io.distributedlock.testserver.MySqlServerExtension;
 import io.distributedlock.testserver.PostgresServerExtension;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -33,15 +30,6 @@ class UpkeepTests {
 
         /** Returns a statement that turns asynchronous commits on or off. */
         abstract String asynchronousCommits(boolean enabled);
-
-        int count(String what) throws SQLException {
-            try (Connection connection = database().getConnection();
-                    Statement statement = connection.createStatement();
-                    ResultSet rows = statement.executeQuery("select count(*) from " + what)) {
-                rows.next();
-                return rows.getInt(1);
-            }
-        }
 
         /** These names share one connection, so one statement renews them. */
         @Test
@@ -158,7 +146,7 @@ class UpkeepTests {
                         assertThatThrownBy(() -> client.tryAcquire(name))
                                 .hasMessageContaining("synchronous replication");
                     }
-                    assertThat(count("information_schema.processlist where info like 'insert%'"))
+                    assertThat(database().count("information_schema.processlist where info like 'insert%'"))
                             .isEqualTo(1);
                 } finally {
                     database().execute("set global rpl_semi_sync_source_enabled = 0");
