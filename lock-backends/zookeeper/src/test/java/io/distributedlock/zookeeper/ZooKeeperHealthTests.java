@@ -63,6 +63,18 @@ class ZooKeeperHealthTests {
         assertThat(backend.claims()).isEqualTo(1);
     }
 
+    /** Holds no other lock, so no heartbeat sends a confirmation. */
+    @Test
+    @Tag("timing")
+    void aHealthCheckSendsNoSessionConfirmation() throws Exception {
+        get(backend.check());
+        server.requests();
+
+        get(backend.check());
+
+        assertThat(server.requests()).containsKey("create2").doesNotContainKey(LocalZooKeeper.CONFIRM);
+    }
+
     @Test
     @Tag("timing")
     void healthChecksDoNotDisturbEachOther() throws Exception {
