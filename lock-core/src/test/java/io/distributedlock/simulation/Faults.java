@@ -22,6 +22,7 @@ final class Faults {
         HOST_CLOCK_BACK,
         STORE_CLOCK_FORWARD,
         STORE_CLOCK_BACK,
+        STORE_RESTART,
         CLEANUP
     }
 
@@ -95,6 +96,7 @@ final class Faults {
                 storeClockStepsLeft -= step;
                 simulation.store.stepClock(-step);
             }
+            case STORE_RESTART -> simulation.store.restart(nanos);
             case CLEANUP -> simulation.store.cleanUp(host);
         }
     }

@@ -1,7 +1,5 @@
 package io.distributedlock.simulation;
 
-import static io.distributedlock.simulation.Scheduler.MILLIS;
-
 import io.distributedlock.engine.TestTimer;
 import io.distributedlock.internal.Environment;
 import java.util.UUID;
@@ -84,7 +82,11 @@ final class Host extends TestTimer implements Environment {
 
     @Override
     public long wallMillis() {
-        return 1_800_000_000_000L + (scheduler.now() + wallOffset) / MILLIS;
+        return wallMicros() / 1000;
+    }
+
+    long wallMicros() {
+        return 1_800_000_000_000_000L + (scheduler.now() + wallOffset) / 1000;
     }
 
     @Override

@@ -30,7 +30,7 @@ final class Instance {
         this.simulation = simulation;
         this.host = new Host(name, simulation);
         this.backend = simulation.store.connect(host);
-        LockEngineBuilder settings = LockEngine.builder(backend)
+        LockEngineBuilder settings = LockEngine.builder(new WithoutHealthCheck(backend))
                 .instance(name)
                 .leaseTime(Duration.ofSeconds(dice.oneOf(3, 15)))
                 .lockDelay(simulation.scenario.lockDelay())

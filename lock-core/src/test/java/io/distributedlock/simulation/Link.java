@@ -4,18 +4,15 @@ import static io.distributedlock.simulation.Scheduler.MILLIS;
 import static io.distributedlock.simulation.Scheduler.SECONDS;
 
 import java.io.IOException;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** The network between one host and the store. It loses and delays messages, and so reorders them. */
 final class Link {
 
-    private static final long LOST = -1;
+    static final long LOST = -1;
 
     /** The maximum latency. Less than the time after which a backend assumes that a lost request will never arrive. */
-    private static final long SLOWEST = 3 * SECONDS;
-
-    private static final long REPLY_TIMEOUT = 4 * SECONDS;
+    static final long SLOWEST = 3 * SECONDS;
 
     private final Host host;
     private final Simulation simulation;
@@ -68,26 +65,7 @@ final class Link {
         }
     }
 
-    /** Does not block, like a Redis client. A request that timed out may reach the store later. */
-    <T> CompletableFuture<T> send(Supplier<T> request) {
-        CompletableFuture<T> result = new CompletableFuture<>();
-        long there = latency();
-        if (there != LOST) {
-            simulation.scheduler.after(there, () -> {
-                T reply = request.get();
-                deliver(() -> result.complete(reply));
-            });
-        }
-        boolean breaksEarly = simulation.faults.areOn() && dice.nextBoolean();
-        host.after(breaksEarly ? dice.nextLong(10 * MILLIS, SECONDS) : REPLY_TIMEOUT, () -> {
-            if (!result.isDone()) {
-                result.completeExceptionally(new IOException("no reply"));
-            }
-        });
-        return result;
-    }
-
-    /** Sends a reply or a notification to the host. */
+    /** Sends a notification to the host. */
     void deliver(Runnable message) {
         long latency = latencyToHost();
         if (latency != LOST) {
@@ -95,7 +73,8 @@ final class Link {
         }
     }
 
-    private long latencyToHost() {
+    /** Returns the latency of the next message to the host, or {@link #LOST}. */
+    long latencyToHost() {
         long delay = nextReplyDelay;
         nextReplyDelay = 0;
         if (delay == 0 || !simulation.faults.areOn()) {
@@ -105,7 +84,8 @@ final class Link {
         return delay;
     }
 
-    private long latency() {
+    /** Returns the latency of the next message to the store, or {@link #LOST}. */
+    long latency() {
         if (partitionedUntil > simulation.scheduler.now() || isFault()) {
             return LOST;
         }

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
  * The settings of one run. Each run uses only some workloads and some faults: with all of them at once, one would mask
  * the bugs that another exposes.
  *
- * @param grantsByMessage whether the store is a {@link MessageStore}
  * @param notifies whether a {@link RecordStore} notifies waiters, as PostgreSQL does, or they only poll
  * @param thinkNanos the longest pause of a caller between two calls
  * @param longHoldOneIn one in this many holds may last for seconds
@@ -21,7 +20,6 @@ import java.util.stream.Stream;
  *     locks; -1 = no crowd
  */
 record Scenario(
-        boolean grantsByMessage,
         boolean notifies,
         int instances,
         int callers,
@@ -49,7 +47,6 @@ record Scenario(
 
     static Scenario of(Dice dice) {
         return new Scenario(
-                dice.oneIn(3),
                 dice.nextBoolean(),
                 dice.nextInt(2, 5),
                 dice.nextInt(1, 4),
@@ -58,7 +55,7 @@ record Scenario(
                 (int) dice.oneOf(2, 5, 20),
                 Duration.ofMillis(dice.oneOf(0, 0, 700, 4_000)),
                 some(Workload.values(), dice),
-                some(Faults.Kind.values(), dice),
+                without(some(Faults.Kind.values(), dice), Faults.Kind.STORE_RESTART),
                 (int) dice.oneOf(25, 100, 1_000),
                 (int) dice.oneOf(4, 15, 60),
                 dice.oneIn(4) ? (int) dice.oneOf(0, 0, 1, 2) : -1);
@@ -66,6 +63,45 @@ record Scenario(
 
     private static <T> List<T> some(T[] all, Dice dice) {
         return Stream.of(all).filter(any -> dice.nextInt(5) < 2).toList();
+    }
+
+    private static <T> List<T> without(List<T> all, T unwanted) {
+        return all.stream().filter(any -> any != unwanted).toList();
+    }
+
+    /**
+     * Adds restarts of the store without its data. Notes do not survive those, and tokens only if the store's clock is
+     * not set back.
+     */
+    Scenario withRestarts() {
+        List<Faults.Kind> kinds = Stream.concat(
+                        without(faults, Faults.Kind.STORE_CLOCK_BACK).stream(), Stream.of(Faults.Kind.STORE_RESTART))
+                .toList();
+        return with(instances, callers, without(workloads, Workload.NOTES), kinds);
+    }
+
+    Scenario without(Workload workload) {
+        return with(instances, callers, without(workloads, workload), faults);
+    }
+
+    Scenario withAtMost(int maxInstances, int maxCallers) {
+        return with(Math.min(instances, maxInstances), Math.min(callers, maxCallers), workloads, faults);
+    }
+
+    private Scenario with(int newInstances, int newCallers, List<Workload> newWorkloads, List<Faults.Kind> newFaults) {
+        return new Scenario(
+                notifies,
+                newInstances,
+                newCallers,
+                names,
+                thinkNanos,
+                longHoldOneIn,
+                lockDelay,
+                newWorkloads,
+                newFaults,
+                networkFaultOneIn,
+                aimOneIn,
+                crowdPermits);
     }
 
     boolean hasCrowd() {

@@ -4,6 +4,7 @@ import static io.distributedlock.simulation.Scheduler.SECONDS;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** One run: 20 s with faults, then calls that must all be served, then a check that nothing is left behind. */
 final class Simulation {
@@ -29,17 +30,22 @@ final class Simulation {
     final Fairness fairness;
     private int started;
 
-    private Simulation(long seed) {
+    private Simulation(long seed, Function<Dice, Scenario> scenarios, Function<Simulation, Store> stores) {
         dice = new Dice(seed);
-        scenario = Scenario.of(dice);
+        scenario = scenarios.apply(dice);
         faults = new Faults(this);
-        store = scenario.grantsByMessage() ? new MessageStore(this) : new RecordStore(this);
+        store = stores.apply(this);
         safety = new Safety(this);
         fairness = new Fairness(this);
     }
 
+    /** Runs a seed on the model of a database. */
     static Simulation run(long seed) {
-        Simulation simulation = new Simulation(seed);
+        return run(seed, Scenario::of, RecordStore::new);
+    }
+
+    static Simulation run(long seed, Function<Dice, Scenario> scenarios, Function<Simulation, Store> stores) {
+        Simulation simulation = new Simulation(seed, scenarios, stores);
         simulation.start();
         simulation.serveAllCallers();
         simulation.checkLeader();
@@ -53,7 +59,9 @@ final class Simulation {
         }
         scheduler.afterEachEvent(safety::checkDeadlines);
         scheduler.after(SECONDS, faults::strikeAtRandom);
-        scheduler.after(Faults.HEALED, fairness::checkWaitersHaveClaims);
+        if (store.hasQueue()) {
+            scheduler.after(Faults.HEALED, fairness::checkWaitersHaveClaims);
+        }
     }
 
     private void startInstance() {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Base class of the two store models: a clock, and a view of the claims for the checkers. */
+/** Base class of the stores: a clock, and a view of the claims for the checkers. */
 abstract class Store {
 
     /**
@@ -43,11 +43,21 @@ abstract class Store {
     /** Lets the host delete what the store no longer needs. */
     abstract void cleanUp(Host host);
 
+    /** Restarts a server without its data. It is down for this long. */
+    void restart(long nanos) {
+        throw new UnsupportedOperationException("this store keeps its data");
+    }
+
+    /** Whether waiters have a position in the store. If not, the order of a lock's claims has no meaning. */
+    boolean hasQueue() {
+        return true;
+    }
+
     final long micros() {
         return 1_800_000_000_000_000L + (simulation.scheduler.now() + clockOffset) / 1000;
     }
 
-    final void stepClock(long nanos) {
+    void stepClock(long nanos) {
         clockOffset += nanos;
     }
 
@@ -74,15 +84,22 @@ abstract class Store {
     }
 
     /** When the store last gave this holder a token, in true time. */
-    final long grantedAt(String holder) {
+    long grantedAt(String holder) {
         return grantedAt.get(holder);
+    }
+
+    /** Called when a restart has erased a lock. */
+    final void lost(String lock) {
+        claims.remove(lock);
     }
 
     /** Called after each change of a lock. Passes the change to the checkers, and may trigger a fault. */
     final void changed(String lock, Host by, List<Claim> after) {
         List<Claim> before = claimsOf(lock);
         simulation.history.add(lock, "%s writes %s: %s", by, lock, after);
-        simulation.fairness.checkOrder(lock, before, after);
+        if (hasQueue()) {
+            simulation.fairness.checkOrder(lock, before, after);
+        }
         claims.put(lock, after);
         for (Claim claim : after) {
             if (!claim.waits()

@@ -17,13 +17,6 @@ public final class SimulatedBackends {
         }
     }
 
-    public abstract static class Asking extends AskingBackend {
-
-        protected Asking(ScheduledExecutorService timer, Environment environment) {
-            super(timer, environment);
-        }
-    }
-
     public static boolean remembersAClaim(AskingBackend backend) {
         return backend.claimCount() > 0;
     }
