@@ -44,4 +44,8 @@ final class WaitingCalls {
     void leave(int locks) {
         waiting.addAndGet(-locks);
     }
+
+    int count() {
+        return waiting.get();
+    }
 }

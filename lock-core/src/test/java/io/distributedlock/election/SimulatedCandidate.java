@@ -27,6 +27,10 @@ public final class SimulatedCandidate {
         return candidate.isLeader();
     }
 
+    public boolean runIfLeader(Runnable work) {
+        return candidate.runIfLeader(work::run);
+    }
+
     public void stepDown() {
         candidate.stepDown();
     }

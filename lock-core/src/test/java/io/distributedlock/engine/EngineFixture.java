@@ -26,6 +26,7 @@ abstract class EngineFixture {
     void nothingIsLeft() {
         assertThat(engine.queueCount()).as("queues").isZero();
         assertThat(engine.watchedCount()).as("watched leases").isZero();
+        assertThat(engine.waitingCallCount()).as("waiting calls").isZero();
         time.pass(ofMinutes(2));
         assertThat(time.pending()).as("timers").isZero();
         assertThat(store.inspect("order:42").join().holders()).isEmpty();
