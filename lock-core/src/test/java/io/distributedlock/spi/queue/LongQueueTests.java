@@ -5,6 +5,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.distributedlock.HolderInfo;
+import io.distributedlock.LockInfo;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
 import io.distributedlock.spi.Renewal;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("a lock that many instances wait for")
 class LongQueueTests {
@@ -92,27 +95,43 @@ class LongQueueTests {
         assertThat(store.conflicts).isLessThan(1_500);
     }
 
-    @Test
-    void keepsTheOrderWhenAQueueThatStoodStillMoves() {
+    /**
+     * The queue stalls for longer than any TTL, so each waiter needs heartbeats. Without notifications, a waiter also
+     * loses its turn if it polls too rarely.
+     */
+    @ParameterizedTest(name = "notifications: {0}")
+    @ValueSource(booleans = {true, false})
+    void keepsTheOrderWhenAQueueThatStoodStillMoves(boolean notifies) {
+        store.notifies = notifies;
         QueueBackend holder = store.newInstance();
         LockGrant grant = hold(holder);
-        List<Integer> order = new ArrayList<>();
+        List<String> arrived = new ArrayList<>();
+        List<String> served = new ArrayList<>();
         for (int i = 0; i < 40; i++) {
-            int number = i;
             QueueBackend instance = store.newInstance();
             LockClaim claim = claim();
+            arrived.add(claim.holder());
             var unused = instance.acquire(claim).thenCompose(granted -> {
-                order.add(number);
+                served.add(granted.orElseThrow().claim().holder());
                 return instance.release(claim, Duration.ZERO);
             });
             store.advance(ofMillis(100));
         }
-        store.advance(ofSeconds(10));
+        for (int second = 0; second < 40; second++) {
+            var unused = holder.renew(List.of(grant));
+            CompletableFuture<LockInfo> lock = holder.inspect("hot");
+            store.advance(ofSeconds(1));
+            assertThat(lock).isCompleted();
+            assertThat(lock.join().waiters())
+                    .as("the waiters after %d s", second)
+                    .extracting(LockInfo.Waiter::holder)
+                    .isEqualTo(arrived);
+        }
 
         var unused = holder.release(grant.claim(), Duration.ZERO);
-        store.advance(ofSeconds(3));
+        store.advance(ofSeconds(notifies ? 3 : 45));
 
-        assertThat(order).isEqualTo(IntStream.range(0, 40).boxed().toList());
+        assertThat(served).isEqualTo(arrived);
     }
 
     @Test

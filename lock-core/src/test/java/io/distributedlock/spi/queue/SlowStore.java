@@ -47,6 +47,9 @@ final class SlowStore extends TestTimer implements Environment {
     int requests;
     int conflicts;
 
+    /** Whether a waiter is notified of its grant. If not, it only polls. */
+    boolean notifies = true;
+
     SlowStore(Duration roundTrip) {
         roundTripNanos = roundTrip.toNanos();
     }
@@ -115,6 +118,9 @@ final class SlowStore extends TestTimer implements Environment {
 
         @Override
         protected void call(String name, String other, String holder) {
+            if (!notifies) {
+                return;
+            }
             requests++;
             after(Duration.ofNanos(roundTripNanos), () -> instances.get(other).look(holder));
             stripe.travel();
