@@ -31,6 +31,11 @@ public final class SimulatedEngine {
         return ((LeaseHandle) lease).lease().request().askedSince() != null;
     }
 
+    /** How many calls count towards the limit of waiting calls. */
+    public int waitingCalls() {
+        return engine.waitingCallCount();
+    }
+
     public boolean isIdle() {
         return engine.queueCount() == 0 && engine.watchedCount() == 0;
     }

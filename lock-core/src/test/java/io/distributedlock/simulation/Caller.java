@@ -9,6 +9,7 @@ import io.distributedlock.LockMode;
 import io.distributedlock.LockRequest;
 import io.distributedlock.simulation.Scenario.Workload;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -52,9 +53,8 @@ final class Caller {
         Duration waitTime =
                 mustBeServed ? Duration.ofHours(1) : Duration.ofMillis(dice.oneIn(5) ? 0 : dice.nextInt(6_000));
         int name = dice.nextInt(scenario.names());
-        List<LockRequest> requests = sometimes(Workload.SEVERAL_NAMES)
-                ? List.of(request(name + 1, waitTime), request(name, waitTime))
-                : List.of(request(name, waitTime));
+        List<LockRequest> requests =
+                sometimes(Workload.SEVERAL_NAMES) ? group(name, waitTime) : List.of(request(name, waitTime));
         CompletableFuture<List<Lease>> leases = acquire(requests);
         leases.whenComplete((granted, failure) -> {
             if (failure == null) {
@@ -72,6 +72,15 @@ final class Caller {
                 instance.host.after(dice.nextLong(dice.oneOf(2 * MILLIS, 2 * SECONDS)), () -> leases.cancel(false));
             }
         }
+    }
+
+    /** Lists the names in descending order, which the engine has to sort. Five names can need rounds of every kind. */
+    private List<LockRequest> group(int firstName, Duration waitTime) {
+        List<LockRequest> requests = new ArrayList<>();
+        for (int name = firstName + (int) dice.oneOf(2, 2, 3, 5) - 1; name >= firstName; name--) {
+            requests.add(request(name, waitTime));
+        }
+        return requests;
     }
 
     private LockRequest request(int name, Duration waitTime) {
@@ -110,9 +119,7 @@ final class Caller {
         List<Hold> holds = leases.stream()
                 .map(lease -> new Hold(instance, lease, requestOf(lease, requests)))
                 .toList();
-        holds.stream()
-                .filter(hold -> hold.nanosValid() == 0)
-                .forEach(hold -> simulation.history.violation(hold.lock(), "%s was lost before its call got it", hold));
+        checkAllAreHeld(holds, requests);
         holds.forEach(simulation.safety::granted);
         List<Hold> withNotes = holds.stream()
                 .filter(hold -> hold.isExclusive() && scenario.has(Workload.NOTES))
@@ -121,11 +128,24 @@ final class Caller {
         instance.host.after(dice.nextLong(dice.oneIn(scenario.longHoldOneIn()) ? 6 * SECONDS : 5 * MILLIS), () -> {
             withNotes.forEach(hold -> simulation.notes.leave(instance.backend, hold));
             for (Hold hold : holds) {
+                simulation.safety.checkRemaining(hold);
                 simulation.safety.released(hold);
                 hold.lease.releaseAsync();
             }
             thinkAndCall();
         });
+    }
+
+    private void checkAllAreHeld(List<Hold> holds, List<LockRequest> requests) {
+        List<String> wanted = requests.stream().map(LockRequest::name).sorted().toList();
+        if (!holds.stream().map(Hold::lock).toList().equals(wanted)) {
+            simulation.history.violation("", "a call for %s got %s", wanted, holds);
+        }
+        for (Hold hold : holds) {
+            if (hold.nanosValid() == 0) {
+                simulation.history.violation(hold.lock(), "%s was lost before its call got it", hold);
+            }
+        }
     }
 
     private static LockRequest requestOf(Lease lease, List<LockRequest> requests) {

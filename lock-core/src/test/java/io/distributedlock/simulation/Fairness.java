@@ -41,7 +41,7 @@ final class Fairness {
         this.simulation = simulation;
     }
 
-    /** Checks that the remaining claims keep their order, and that no holder is queued behind a waiter. */
+    /** Checks that claims keep their positions and their order, and that no holder is queued behind a waiter. */
     void checkOrder(String lock, List<Store.Claim> before, List<Store.Claim> after) {
         long now = simulation.scheduler.now();
         List<String> staying = before.stream()
@@ -59,6 +59,7 @@ final class Fairness {
         if (!keepOrder || !holdersFirst) {
             simulation.history.violation(lock, "the queue %s became %s", before, after);
         }
+        simulation.positions.check(lock, before, after);
     }
 
     void called(Host host, String lock, CompletableFuture<Lease> result) {

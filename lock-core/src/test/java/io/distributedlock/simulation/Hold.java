@@ -18,6 +18,9 @@ final class Hold {
     /** Until when its minHoldTime keeps the lock, in true time. */
     long keptUntil;
 
+    /** The latest end that {@code remaining()} has shown, in true time, less the error of the host's clocks. */
+    long promisedUntil;
+
     boolean working = true;
 
     Hold(Instance instance, Lease lease, LockRequest request) {

@@ -24,20 +24,21 @@ final class Instance {
     final SimulatedCandidate candidate;
     private final Simulation simulation;
     private final List<Caller> callers = new ArrayList<>();
+    private final Leadership leadership = new Leadership();
 
     Instance(String name, Simulation simulation) {
         Dice dice = simulation.dice;
         this.simulation = simulation;
         this.host = new Host(name, simulation);
         this.backend = simulation.store.connect(host);
-        LockEngineBuilder settings = LockEngine.builder(new WithoutHealthCheck(backend))
+        LockEngineBuilder settings = LockEngine.builder(simulation.positions.observe(new WithoutHealthCheck(backend)))
                 .instance(name)
                 .leaseTime(Duration.ofSeconds(dice.oneOf(3, 15)))
                 .lockDelay(simulation.scenario.lockDelay())
                 .localHandOffs((int) dice.oneOf(0, 2, 64))
                 .localHandOffTime(Duration.ofMillis(dice.oneOf(10, 500)));
         this.engine = new SimulatedEngine(settings, host, host, host);
-        this.candidate = new SimulatedCandidate(engine.engine(), "role", new Leadership(), host);
+        this.candidate = new SimulatedCandidate(engine.engine(), "role", leadership, host);
     }
 
     void start() {
@@ -49,6 +50,13 @@ final class Instance {
         if (simulation.scenario.has(Scenario.Workload.ELECTION)) {
             candidate.start();
         }
+    }
+
+    void leaveElection() {
+        if (leadership.hold != null) {
+            leadership.hold.working = false;
+        }
+        candidate.leave();
     }
 
     boolean callersAreDone() {
@@ -68,6 +76,7 @@ final class Instance {
         public void granted(String role, Lease lease) {
             hold = new Hold(Instance.this, lease, LockRequest.of(lease.name()));
             simulation.safety.granted(hold);
+            simulation.leaders.elected(hold);
             Hold granted = hold;
             if (simulation.faults.areOn()) {
                 host.after(simulation.dice.nextLong(8 * SECONDS), () -> stepDown(granted));

@@ -11,12 +11,16 @@ import java.util.Set;
 
 /**
  * Checks mutual exclusion, permits, token order, lock-delay and minHoldTime, and that no engine considers a lease valid
- * for longer than the store keeps it.
+ * for longer than the store keeps it, or ends it earlier than {@code remaining()} said.
  */
 final class Safety {
 
     private final Simulation simulation;
     private final long lockDelay;
+
+    /** A wall clock that steps forward ends leases early, because it cannot be told from a suspended host. */
+    private final boolean leasesMayEndEarly;
+
     private final List<Hold> holds = new ArrayList<>();
     private final Map<String, Long> lastToken = new HashMap<>();
     private final Map<String, Long> lastExclusiveToken = new HashMap<>();
@@ -26,6 +30,7 @@ final class Safety {
     Safety(Simulation simulation) {
         this.simulation = simulation;
         this.lockDelay = simulation.scenario.lockDelay().toNanos();
+        this.leasesMayEndEarly = simulation.scenario.faults().contains(Faults.Kind.HOST_CLOCK_FORWARD);
     }
 
     /**
@@ -112,7 +117,11 @@ final class Safety {
     void checkDeadlines() {
         for (Hold hold : holds) {
             long valid = hold.nanosValid();
-            if (valid == 0 || excused.contains(hold.holder)) {
+            if (excused.contains(hold.holder)) {
+                continue;
+            }
+            checkPromise(hold, valid);
+            if (valid == 0) {
                 continue;
             }
             hold.lastValid = now();
@@ -130,6 +139,27 @@ final class Safety {
                         valid / MILLIS,
                         kept / MILLIS);
             }
+        }
+    }
+
+    private void checkPromise(Hold hold, long valid) {
+        if (leasesMayEndEarly || !hold.working || hold.instance.host.hasCrashed()) {
+            return;
+        }
+        long early = hold.promisedUntil - (now() + valid);
+        if (early > 0) {
+            violation(hold, "%s ends %d ms earlier than remaining() said", hold, early / MILLIS);
+        }
+        // The monotonic clock may run fast, and the wall clock counts whole milliseconds.
+        hold.promisedUntil = Math.max(hold.promisedUntil, now() + valid / 100 * 99 - 3 * MILLIS);
+    }
+
+    /** Checks that the application is told no more than the deadline that {@link #checkDeadlines} verifies. */
+    void checkRemaining(Hold hold) {
+        long valid = hold.nanosValid();
+        long told = hold.lease.remaining().toNanos();
+        if (told > valid) {
+            violation(hold, "%s has %d ms left, but remaining() is %d ms", hold, valid / MILLIS, told / MILLIS);
         }
     }
 

@@ -21,6 +21,8 @@ final class Simulation {
     final Scheduler scheduler = new Scheduler();
     final History history = new History(scheduler);
     final Notes notes = new Notes(history);
+    final Leaders leaders = new Leaders(this);
+    final Positions positions = new Positions(this);
     final List<Instance> instances = new ArrayList<>();
     final Dice dice;
     final Scenario scenario;
@@ -96,7 +98,7 @@ final class Simulation {
                 history.violation("leader:role", "no instance leads, long after the last fault");
             }
         }
-        instances.forEach(instance -> instance.candidate.leave());
+        instances.forEach(Instance::leaveElection);
     }
 
     private void checkNothingIsLeft() {
@@ -104,6 +106,10 @@ final class Simulation {
         for (Instance instance : instances) {
             if (!instance.isIdle()) {
                 history.violation("", "%s has a queue, a lease or a claim left", instance.host);
+            }
+            if (instance.engine.waitingCalls() != 0) {
+                history.violation(
+                        "", "%s still counts %d waiting calls", instance.host, instance.engine.waitingCalls());
             }
         }
         for (Store.Claim claim : store.allClaims()) {

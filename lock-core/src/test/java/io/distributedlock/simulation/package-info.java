@@ -8,7 +8,8 @@
  *   <li>An {@code Instance} is an engine on a host; each {@code Caller} is one of its threads.
  *   <li>{@code RecordStore} is a model of databases and MongoDB. The Redis module adds a {@code Store} for one server
  *       and one for a quorum, and compiles this package with its tests.
- *   <li>{@code Faults} injects faults. {@code Safety}, {@code Notes} and {@code Fairness} check invariants.
+ *   <li>{@code Faults} injects faults. {@code Safety}, {@code Leaders}, {@code Notes}, {@code Fairness} and
+ *       {@code Positions} check invariants.
  * </ul>
  *
  * <p>Events are atomic, so races between threads are left to Lincheck.
