@@ -18,6 +18,7 @@ final class DelayedRequest implements ClientInterceptor {
 
     static final String READ = "request_range";
     static final String DELETION = "request_delete_range";
+    static final String PUT = "request_put";
 
     private final AtomicBoolean armed = new AtomicBoolean();
     private final CompletableFuture<Runnable> delayed = new CompletableFuture<>();
