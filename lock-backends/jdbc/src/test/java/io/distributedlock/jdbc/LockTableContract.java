@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -163,6 +164,17 @@ abstract class LockTableContract {
     }
 
     @Test
+    void retryIsRefusedIfAnotherWriterPrecedesTheRepetition() throws SQLException {
+        insert("a");
+        replies.beforeNext(() -> two.write(PREFIX, new Write("a", 1, 3, "foreign")));
+
+        assertThat(one.writeAgain(PREFIX, List.of(new Write("a", 1, 2, "own")), lost))
+                .containsExactly(OptionalLong.empty());
+
+        assertThat(stored("a").queue()).isEqualTo("foreign");
+    }
+
+    @Test
     void retryConfirmsAVisibleWriteByAnotherCommit() throws SQLException {
         Write write = new Write("a", 0, 1, "own");
         OptionalLong time = one.write(PREFIX, write);
@@ -203,6 +215,33 @@ abstract class LockTableContract {
         }
     }
 
+    @ParameterizedTest(name = "and a later holder creates it again: {0}")
+    @ValueSource(booleans = {false, true})
+    void noteIsReadAgainIfTheCleanupDeletesItsRow(boolean recreated) throws Exception {
+        try (Client earlier = new Client(new JdbcLockBackend(replies.of(database()), "test", TestDatabase.TABLE));
+                Client later = Client.of(database())) {
+            leaveNote(later, 1, "");
+            age(HOUR.multipliedBy(2));
+            replies.beforeNext(() -> {
+                two.deleteFree(HOUR, "");
+                assertThat(rows()).isZero();
+                if (recreated) {
+                    try (Client restarted = Client.of(database())) {
+                        leaveNote(restarted, 3, "later");
+                    }
+                }
+            });
+
+            assertThat(leaveNote(earlier, 2, "earlier")).isEqualTo(!recreated);
+
+            assertThat(note(later)).contains(recreated ? "later" : "earlier");
+        }
+    }
+
+    private static Optional<String> note(Client client) throws Exception {
+        return client.backend().note("a", 0).get(1, TimeUnit.MINUTES).map(LockInfo.Note::text);
+    }
+
     private static boolean leaveNote(Client client, long token, String text) throws Exception {
         return client.backend().leaveNote("a", token, text).get(1, TimeUnit.MINUTES);
     }
@@ -217,6 +256,40 @@ abstract class LockTableContract {
 
         assertThat(stored("a").queue()).isEqualTo("taken");
         assertThat(stored("b").version()).isZero();
+    }
+
+    @ParameterizedTest(name = "after another cleanup has deleted them: {0}")
+    @ValueSource(booleans = {false, true})
+    void cleanupSparesALockAndANoteThatAreUsedAfterTheyWereFoundFree(boolean deleted) throws Exception {
+        try (Client client = Client.of(database())) {
+            insert("a");
+            leaveNote(client, 1, "");
+            age(HOUR.multipliedBy(2));
+            replies.beforeNext(() -> {
+                if (deleted) {
+                    two.deleteFree(HOUR, "");
+                    assertThat(rows()).isZero();
+                }
+                client.backend().acquire(Client.claim("a").withLeaseTime(HOUR)).get(1, TimeUnit.MINUTES);
+                leaveNote(client, 2, "new");
+            });
+
+            one.deleteFree(HOUR, "");
+
+            assertThat(stored("a").isFree()).isFalse();
+            assertThat(note(client)).contains("new");
+        }
+    }
+
+    @Test
+    void cleanupContinuesIfAnotherOneDeletesARowFirst() throws SQLException {
+        insert("a", "b");
+        age(HOUR.multipliedBy(2));
+        replies.beforeNext(() -> two.delete(PREFIX + "a"));
+
+        one.deleteFree(HOUR, "");
+
+        assertThat(rows()).isZero();
     }
 
     @Test

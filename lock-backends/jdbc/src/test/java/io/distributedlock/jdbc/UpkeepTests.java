@@ -89,6 +89,29 @@ class UpkeepTests {
             return "alter role current_user set synchronous_commit = " + (enabled ? "off" : "on");
         }
 
+        /** Until then, waiting claims must poll often: a notification that precedes LISTEN is lost. */
+        @Test
+        void listenerIsReportedOnlyOnceItListens() throws Exception {
+            CompletableFuture<Void> connected = new CompletableFuture<>();
+            CompletableFuture<Boolean> mayListen = new CompletableFuture<>();
+            DataSource slow = Intercepted.of(DataSource.class, database(), method -> {
+                if (!method.equals("createStatement")) {
+                    return true;
+                }
+                connected.complete(null);
+                return mayListen.get(1, TimeUnit.MINUTES);
+            });
+            try (PostgresNotifications notifications =
+                    new PostgresNotifications(new ConnectionSource(slow), "channel", holder -> {})) {
+                connected.get(1, TimeUnit.MINUTES);
+                boolean tooEarly = notifications.isListening();
+                mayListen.complete(true);
+
+                assertThat(tooEarly).isFalse();
+                await().atMost(Duration.ofMinutes(1)).until(notifications::isListening);
+            }
+        }
+
         @Test
         void notificationsArriveIfTheDataSourceDisablesAutoCommit() throws Exception {
             Connection manual = database().getConnection();

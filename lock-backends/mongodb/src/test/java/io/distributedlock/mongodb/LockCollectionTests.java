@@ -16,6 +16,7 @@ import com.mongodb.event.CommandListener;
 import com.mongodb.event.CommandStartedEvent;
 import com.mongodb.event.CommandSucceededEvent;
 import io.distributedlock.HolderInfo;
+import io.distributedlock.LockInfo;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.queue.QueueBackend.Stored;
 import io.distributedlock.spi.queue.QueueBackend.Write;
@@ -25,7 +26,9 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
 import org.bson.BsonDocument;
@@ -135,6 +138,43 @@ class LockCollectionTests {
     }
 
     @Test
+    void batchDoesNotReportTheTimeOfAWriteThatReplacedItsOwn() {
+        insert("a", "b");
+        beforeNextReply.set(() -> two.write(new Write("a", 11, 2, "foreign")));
+
+        List<OptionalLong> times = one.writeAll(List.of(new Write("a", 1, 11, "own"), new Write("b", 1, 12, "own")));
+
+        assertThat(times)
+                .containsExactly(
+                        OptionalLong.empty(), OptionalLong.of(two.read("b").written()));
+    }
+
+    @ParameterizedTest(name = "the document is {0}")
+    @ValueSource(strings = {"created", "updated", "recreated"})
+    void laterHolderWinsARaceForTheNote(String state) {
+        try (MongoLockBackend earlier = backend(observed);
+                MongoLockBackend later = backend(client)) {
+            if (!state.equals("created")) {
+                earlier.leaveNote("a", 1, "").join();
+            }
+            beforeNextReply.set(() -> {
+                if (state.equals("recreated")) {
+                    deleteLocks();
+                }
+                later.leaveNote("a", 3, "later").join();
+            });
+
+            assertThat(earlier.leaveNote("a", 2, "earlier").join()).isFalse();
+
+            assertThat(later.note("a", 0).join().map(LockInfo.Note::text)).contains("later");
+        }
+    }
+
+    private static MongoLockBackend backend(MongoClient client) {
+        return new MongoLockBackend(client, "test", "test", "distributed_lock");
+    }
+
+    @Test
     void updateDoesNotRestoreADeletedDocument() {
         assertThat(one.write(new Write("a", 1, 2, "own"))).isEmpty();
         assertThat(one.writeAll(List.of(new Write("a", 1, 3, "own")))).containsExactly(OptionalLong.empty());
@@ -200,11 +240,35 @@ class LockCollectionTests {
         assertThat(two.read("b").version()).isZero();
     }
 
+    @ParameterizedTest(name = "after another cleanup has deleted them: {0}")
+    @ValueSource(booleans = {false, true})
+    void cleanupSparesALockAndANoteThatAreUsedAfterTheyWereFoundFree(boolean deleted) {
+        HolderInfo info = new HolderInfo("application", "instance", "thread");
+        try (MongoLockBackend backend = backend(client)) {
+            insert("a", "unused");
+            backend.note("a", 1).join();
+            setAge(HOUR.multipliedBy(2));
+            beforeNextReply.set(() -> {
+                if (deleted) {
+                    two.deleteFree(HOUR);
+                }
+                backend.acquire(LockClaim.exclusive("a", "one", HOUR, info)).join();
+                backend.leaveNote("a", 2, "new").join();
+            });
+
+            one.deleteFree(HOUR);
+
+            assertThat(two.read("a").isFree()).isFalse();
+            assertThat(backend.note("a", 0).join().map(LockInfo.Note::text)).contains("new");
+            assertThat(two.read("unused").version()).isZero();
+        }
+    }
+
     @Test
     void cleanupDeletesOnlyDocumentsThatAreOldAndFree() {
         Duration day = Duration.ofDays(1);
         HolderInfo info = new HolderInfo("application", "instance", "thread");
-        try (MongoLockBackend backend = new MongoLockBackend(client, "test", "test", "distributed_lock")) {
+        try (MongoLockBackend backend = backend(client)) {
             backend.acquire(LockClaim.exclusive("held", "one", day, info)).join();
             LockClaim kept = LockClaim.exclusive("kept", "two", day, info);
             backend.acquire(kept).join();
@@ -260,6 +324,22 @@ class LockCollectionTests {
         assertThat(List.of(old.now(), updated, renewed, one.read("a").now(), System.currentTimeMillis() * 1_000))
                 .isSorted();
         assertThat(commands.toString()).as("no time comes from the client").doesNotContain("$date");
+    }
+
+    /** Until then, waiting claims must poll often: the stream misses a grant that precedes its start. */
+    @Test
+    void changeStreamIsReportedAsOpenOnlyOnceItHasStarted() throws Exception {
+        insert("a");
+        LockChangeStream changeStream = new LockChangeStream(one.documents(), "instance", queue -> {});
+        CompletableFuture<Boolean> beforeTheReply = new CompletableFuture<>();
+        beforeNextReply.set(() -> beforeTheReply.complete(changeStream.ensureOpen()));
+        try {
+            await().atMost(Duration.ofMinutes(1)).until(changeStream::ensureOpen);
+
+            assertThat(beforeTheReply.get(1, TimeUnit.MINUTES)).isFalse();
+        } finally {
+            changeStream.close();
+        }
     }
 
     @Test
