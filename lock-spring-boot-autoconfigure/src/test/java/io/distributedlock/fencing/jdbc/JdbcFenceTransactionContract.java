@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.dao.ConcurrencyFailureException;
 
 /** Concurrent transactions and unusual values, in every database. */
-abstract class JdbcFenceTransactionContract extends JdbcFenceContract {
+abstract class JdbcFenceTransactionContract extends JdbcFenceRaceContract {
 
     @Test
     void newResourcesDoNotBlockEachOther() {
