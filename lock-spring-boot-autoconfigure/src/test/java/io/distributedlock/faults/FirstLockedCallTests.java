@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * whenever it is made.
  */
 @Tag("faults")
+@Tag("nightly")
 @EnabledOnOs(OS.LINUX)
 @Isolated("pauses and kills processes, which need the processors for themselves")
 class FirstLockedCallTests {

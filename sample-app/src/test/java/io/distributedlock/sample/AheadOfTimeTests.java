@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * spring.aot.enabled}. The store is chosen at build time.
  */
 @Tag("faults")
+@Tag("nightly")
 @Timeout(value = 5, unit = TimeUnit.MINUTES) // generates, compiles and starts an application
 class AheadOfTimeTests {
 
