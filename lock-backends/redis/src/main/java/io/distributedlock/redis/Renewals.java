@@ -3,9 +3,11 @@ package io.distributedlock.redis;
 import static java.util.Comparator.comparing;
 import static java.util.function.Function.identity;
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
 
 import io.distributedlock.LockMode;
 import io.distributedlock.redis.internal.connection.RedisTimeouts;
+import io.distributedlock.redis.internal.connection.Timing;
 import io.distributedlock.redis.internal.server.RedisServers;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
@@ -15,10 +17,10 @@ import io.lettuce.core.RedisException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Supplier;
@@ -41,30 +43,34 @@ final class Renewals {
     private record Terms(LockMode mode, Duration leaseTime, Duration lockDelay, Duration minHold) {}
 
     private final LockScripts scripts;
+    private final Timing timing;
     private final List<LockGrant> grants;
     private final AtomicReferenceArray<Renewal> results;
 
-    private Renewals(LockScripts scripts, List<LockGrant> grants) {
+    private Renewals(LockScripts scripts, Timing timing, List<LockGrant> grants) {
         this.scripts = scripts;
+        this.timing = timing;
         this.grants = grants;
         this.results = new AtomicReferenceArray<>(
                 Collections.nCopies(grants.size(), SILENT).toArray(Renewal[]::new));
     }
 
     /** Returns a result for each grant, in their order. */
-    static CompletableFuture<List<Renewal>> renew(LockScripts scripts, List<LockGrant> grants, RedisServers servers) {
-        Supplier<CompletableFuture<List<Renewal>>> singly = () -> new Renewals(scripts, grants).send(SINGLE);
+    static CompletableFuture<List<Renewal>> renew(
+            LockScripts scripts, Timing timing, List<LockGrant> grants, RedisServers servers) {
+        Supplier<CompletableFuture<List<Renewal>>> singly = () -> new Renewals(scripts, timing, grants).send(SINGLE);
         if (!servers.allowsCrossSlot()) {
             return singly.get();
         }
-        CompletableFuture<List<Renewal>> renewed = new Renewals(scripts, grants).send(BATCH);
+        CompletableFuture<List<Renewal>> renewed = new Renewals(scripts, timing, grants).send(BATCH);
         return renewed.handle((done, failure) -> servers.allowsCrossSlot() ? renewed : singly.get())
                 .thenCompose(identity());
     }
 
     private CompletableFuture<List<Renewal>> send(int size) {
-        Map<Terms, List<Integer>> alike =
-                IntStream.range(0, grants.size()).boxed().collect(groupingBy(this::terms));
+        Map<Terms, List<Integer>> alike = IntStream.range(0, grants.size())
+                .boxed()
+                .collect(groupingBy(this::terms, LinkedHashMap::new, toList()));
         List<CompletableFuture<?>> sent = new ArrayList<>();
         for (List<Integer> indexes : alike.values()) {
             for (int from = 0; from < indexes.size(); from += size) {
@@ -76,7 +82,7 @@ final class Renewals {
             // An unresponsive server must not delay the other servers' results until those leases expire.
             Duration shortest =
                     Collections.min(alike.keySet(), comparing(Terms::leaseTime)).leaseTime();
-            all.completeOnTimeout(null, RedisTimeouts.ofRenewals(shortest).toMillis(), TimeUnit.MILLISECONDS);
+            timing.onTimeout(all, RedisTimeouts.ofRenewals(shortest), () -> all.complete(null));
         }
         return all.handle((done, failure) -> outcome(failure)).thenCompose(identity());
     }
@@ -90,7 +96,7 @@ final class Renewals {
     private CompletableFuture<?> send(List<Integer> indexes) {
         List<LockGrant> batch = indexes.stream().map(grants::get).toList();
         AtomicLong sentNanos = new AtomicLong();
-        return scripts.renew(batch, () -> sentNanos.set(System.nanoTime())).whenComplete((flags, failure) -> {
+        return scripts.renew(batch, () -> sentNanos.set(timing.nanoTime())).whenComplete((flags, failure) -> {
             Renewal result = failure == null
                     ? new Renewal.Renewed(sentNanos.get(), batch.get(0).claim().leaseTime())
                     : new Renewal.Unknown(Causes.unwrap(failure));

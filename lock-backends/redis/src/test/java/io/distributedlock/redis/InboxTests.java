@@ -2,9 +2,10 @@ package io.distributedlock.redis;
 
 import static org.awaitility.Awaitility.await;
 
+import io.distributedlock.internal.Environment;
 import io.distributedlock.redis.internal.connection.ConnectionProvider;
 import io.distributedlock.redis.internal.connection.Subscription;
-import io.distributedlock.spi.support.Alarms;
+import io.distributedlock.redis.internal.connection.Timing;
 import io.distributedlock.spi.support.DaemonThreads;
 import io.distributedlock.testserver.TcpProxy;
 import io.lettuce.core.RedisURI;
@@ -46,7 +47,7 @@ class InboxTests extends AbstractRedisTests {
                 closedAfterTheTest(ConnectionProvider.own(RedisURI.create("127.0.0.1", proxy.port())));
         ScheduledExecutorService timer = DaemonThreads.timer("test-timer");
         closedAfterTheTest(timer::shutdownNow);
-        Inbox inbox = new Inbox(Subscription.source(provider), new Alarms(timer, System::nanoTime), "inbox", claims);
+        Inbox inbox = new Inbox(Subscription.source(provider), new Timing(timer, Environment.SYSTEM), "inbox", claims);
         closedAfterTheTest(inbox::close);
         inbox.whenOpen().join();
 

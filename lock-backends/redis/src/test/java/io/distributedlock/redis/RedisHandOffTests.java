@@ -215,7 +215,7 @@ class RedisHandOffTests extends AbstractRedisTests {
         LockGrant gone = held(one::acquire, claim("c", Duration.ofSeconds(10), Duration.ZERO));
         redis.commands().del(redis.keys.lock("c"));
 
-        List<Renewal> renewals = Renewals.renew(one.scripts, List.of(brief, lengthy, gone), one.server)
+        List<Renewal> renewals = Renewals.renew(one.scripts, one.timing, List.of(brief, lengthy, gone), one.server)
                 .join();
 
         assertThat(renewals.get(0))

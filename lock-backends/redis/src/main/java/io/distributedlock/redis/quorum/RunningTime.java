@@ -1,5 +1,6 @@
 package io.distributedlock.redis.quorum;
 
+import io.distributedlock.redis.internal.connection.Timing;
 import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.RedisException;
 import io.lettuce.core.api.sync.RedisCommands;
@@ -23,15 +24,17 @@ final class RunningTime {
 
     private final Duration needed;
     private final String key;
+    private final Timing timing;
 
     // guarded by this
     private String runId = "";
     private long seenNanos;
 
     /** @param key the key that stores the run id of a server that may vote */
-    RunningTime(Duration needed, String key) {
+    RunningTime(Duration needed, String key, Timing timing) {
         this.needed = needed;
         this.key = key;
+        this.timing = timing;
     }
 
     /** Returns how much longer the server must be observed; zero or negative if it may vote. */
@@ -39,12 +42,12 @@ final class RunningTime {
         String id = runId(info);
         if (!id.equals(runId)) {
             runId = id;
-            seenNanos = System.nanoTime();
+            seenNanos = timing.nanoTime();
         }
         if (id.equals(redis.get(key))) {
             return Duration.ZERO;
         }
-        Duration seen = Duration.ofNanos(System.nanoTime() - seenNanos);
+        Duration seen = Duration.ofNanos(timing.nanoTime() - seenNanos);
         Duration cpuTime = cpuTime(info);
         Duration missing = needed.minus(seen.compareTo(cpuTime) < 0 ? cpuTime : seen);
         if (missing.isNegative() || missing.isZero()) {

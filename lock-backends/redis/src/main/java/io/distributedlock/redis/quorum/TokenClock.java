@@ -29,11 +29,11 @@ final class TokenClock {
     /**
      * Adjusts the clock offset after nodes have rejected a token.
      *
-     * @param sentNanos when the request was sent
+     * @param roundTripNanos the time since the request was sent
      */
-    synchronized void correct(Votes votes, long sentNanos) {
+    synchronized void correct(Votes votes, long roundTripNanos) {
         // Assume that the nodes replied halfway through the round trip.
-        long now = micros.getAsLong() - TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - sentNanos) / 2;
+        long now = micros.getAsLong() - TimeUnit.NANOSECONDS.toMicros(roundTripNanos) / 2;
         if (votes.agree("ahead")) {
             correction = votes.numbers("ahead").min().orElseThrow() - now;
             last = 0;

@@ -12,7 +12,7 @@ class TokenClockTests {
     private final TokenClock clock = new TokenClock(() -> NOW);
 
     private void learn(String... replies) {
-        clock.correct(new Votes(2, List.of(replies)), System.nanoTime());
+        clock.correct(new Votes(2, List.of(replies)), 0);
     }
 
     @Test
