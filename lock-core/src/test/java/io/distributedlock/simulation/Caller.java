@@ -25,7 +25,7 @@ final class Caller {
     private final Simulation simulation;
     private final Scenario scenario;
     private final Dice dice;
-    private int lastCallsLeft = CALLS_AFTER_THE_FAULTS;
+    private int lastCallsLeft;
     private boolean done;
 
     Caller(Instance instance, Simulation simulation) {
@@ -33,6 +33,7 @@ final class Caller {
         this.simulation = simulation;
         this.scenario = simulation.scenario;
         this.dice = simulation.dice;
+        this.lastCallsLeft = scenario.isShort() ? 1 : CALLS_AFTER_THE_FAULTS;
     }
 
     boolean isDone() {
@@ -48,6 +49,10 @@ final class Caller {
         boolean mustBeServed = simulation.scheduler.now() >= Faults.HEALED;
         if (mustBeServed && lastCallsLeft-- == 0) {
             done = true;
+            return;
+        }
+        if (!mustBeServed && !simulation.admitsCall()) {
+            instance.host.after(Faults.HEALED - simulation.scheduler.now(), this::thinkAndCall);
             return;
         }
         Duration waitTime =
@@ -88,7 +93,7 @@ final class Caller {
                 .template("lock")
                 .waitTime(waitTime)
                 .leaseTime(Duration.ofMillis(dice.oneOf(500, 3_000, 15_000)));
-        if (sometimes(Workload.MIN_HOLD_TIME)) {
+        if (mayHoldLong() && sometimes(Workload.MIN_HOLD_TIME)) {
             request = request.minHoldTime(Duration.ofMillis(dice.oneOf(300, 6_000)));
         } else if (sometimes(Workload.MAX_HOLD_TIME)) {
             request = request.maxHoldTime(Duration.ofSeconds(1));
@@ -125,7 +130,8 @@ final class Caller {
                 .filter(hold -> hold.isExclusive() && scenario.has(Workload.NOTES))
                 .toList();
         withNotes.forEach(hold -> simulation.notes.read(instance.backend, hold));
-        instance.host.after(dice.nextLong(dice.oneIn(scenario.longHoldOneIn()) ? 6 * SECONDS : 5 * MILLIS), () -> {
+        boolean isLong = mayHoldLong() && dice.oneIn(scenario.longHoldOneIn());
+        instance.host.after(dice.nextLong(isLong ? 6 * SECONDS : 5 * MILLIS), () -> {
             withNotes.forEach(hold -> simulation.notes.leave(instance.backend, hold));
             for (Hold hold : holds) {
                 simulation.safety.checkRemaining(hold);
@@ -153,6 +159,10 @@ final class Caller {
                 .filter(request -> request.name().equals(lease.name()))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    private boolean mayHoldLong() {
+        return !scenario.isShort() || simulation.faults.areOn();
     }
 
     private boolean sometimes(Workload workload) {

@@ -68,12 +68,21 @@ final class Faults {
         simulation.scheduler.after(nanosLeft - dice.nextLong(3 * MILLIS), () -> aimAt(host));
     }
 
-    private void strike(Host host) {
-        if (!areOn() || host.hasCrashed() || simulation.scenario.faults().isEmpty()) {
-            return;
+    /** Injects this fault now, if the scenario has it. */
+    void strikeIfAllowed(Host host, Kind kind, long nanos) {
+        if (areOn() && simulation.scenario.faults().contains(kind)) {
+            strike(host, kind, nanos);
         }
-        Kind kind = dice.oneOf(simulation.scenario.faults());
-        long nanos = dice.nextLong(dice.oneOf(50 * MILLIS, 1_500 * MILLIS, 5 * SECONDS));
+    }
+
+    private void strike(Host host) {
+        if (areOn() && !host.hasCrashed() && !simulation.scenario.faults().isEmpty()) {
+            Kind kind = dice.oneOf(simulation.scenario.faults());
+            strike(host, kind, dice.nextLong(dice.oneOf(50 * MILLIS, 1_500 * MILLIS, 5 * SECONDS)));
+        }
+    }
+
+    private void strike(Host host, Kind kind, long nanos) {
         simulation.history.add("", "FAULT %s at %s, %d ms", kind, host, nanos / MILLIS);
         switch (kind) {
             case PAUSE -> host.pause(nanos);

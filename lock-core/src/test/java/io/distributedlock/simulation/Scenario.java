@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param aimOneIn one in this many grants, renewals, releases and deadlines triggers a fault
  * @param crowdPermits the permit limit that most calls request in a run with twice as many callers (a crowd); 0 = read
  *     locks; -1 = no crowd
+ * @param calls how many calls all callers together make before the faults have ended
  */
 record Scenario(
         boolean notifies,
@@ -31,7 +32,10 @@ record Scenario(
         List<Faults.Kind> faults,
         int networkFaultOneIn,
         int aimOneIn,
-        int crowdPermits) {
+        int crowdPermits,
+        int calls) {
+
+    private static final int UNLIMITED = Integer.MAX_VALUE;
 
     /** What callers do in addition to acquiring single exclusive locks. */
     enum Workload {
@@ -58,7 +62,8 @@ record Scenario(
                 without(some(Faults.Kind.values(), dice), Faults.Kind.STORE_RESTART),
                 (int) dice.oneOf(25, 100, 1_000),
                 (int) dice.oneOf(4, 15, 60),
-                dice.oneIn(4) ? (int) dice.oneOf(0, 0, 1, 2) : -1);
+                dice.oneIn(4) ? (int) dice.oneOf(0, 0, 1, 2) : -1,
+                UNLIMITED);
     }
 
     private static <T> List<T> some(T[] all, Dice dice) {
@@ -77,18 +82,28 @@ record Scenario(
         List<Faults.Kind> kinds = Stream.concat(
                         without(faults, Faults.Kind.STORE_CLOCK_BACK).stream(), Stream.of(Faults.Kind.STORE_RESTART))
                 .toList();
-        return with(instances, callers, without(workloads, Workload.NOTES), kinds);
+        return with(instances, callers, without(workloads, Workload.NOTES), kinds, calls);
     }
 
     Scenario without(Workload workload) {
-        return with(instances, callers, without(workloads, workload), faults);
+        return with(instances, callers, without(workloads, workload), faults, calls);
     }
 
     Scenario withAtMost(int maxInstances, int maxCallers) {
-        return with(Math.min(instances, maxInstances), Math.min(callers, maxCallers), workloads, faults);
+        return with(Math.min(instances, maxInstances), Math.min(callers, maxCallers), workloads, faults, calls);
     }
 
-    private Scenario with(int newInstances, int newCallers, List<Workload> newWorkloads, List<Faults.Kind> newFaults) {
+    /** Limits the calls during the faults. Afterwards, each caller makes one call, and holds its locks only briefly. */
+    Scenario shortenedTo(int maxCalls) {
+        return with(instances, callers, workloads, faults, maxCalls);
+    }
+
+    boolean isShort() {
+        return calls != UNLIMITED;
+    }
+
+    private Scenario with(
+            int newInstances, int newCallers, List<Workload> newWorkloads, List<Faults.Kind> newFaults, int newCalls) {
         return new Scenario(
                 notifies,
                 newInstances,
@@ -101,7 +116,8 @@ record Scenario(
                 newFaults,
                 networkFaultOneIn,
                 aimOneIn,
-                crowdPermits);
+                crowdPermits,
+                newCalls);
     }
 
     boolean hasCrowd() {

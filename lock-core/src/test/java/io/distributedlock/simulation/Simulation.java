@@ -31,6 +31,7 @@ final class Simulation {
     final Safety safety;
     final Fairness fairness;
     private int started;
+    private int calls;
 
     private Simulation(long seed, Function<Dice, Scenario> scenarios, Function<Simulation, Store> stores) {
         dice = new Dice(seed);
@@ -77,6 +78,11 @@ final class Simulation {
         host.crash();
         instances.removeIf(instance -> instance.host == host);
         startInstance();
+    }
+
+    /** Counts a call during the faults, and returns whether the scenario allows it. */
+    boolean admitsCall() {
+        return ++calls <= scenario.calls();
     }
 
     private void serveAllCallers() {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Base class of the stores: a clock, and a view of the claims for the checkers. */
 abstract class Store {
@@ -91,6 +92,17 @@ abstract class Store {
     /** Called when a restart has erased a lock. */
     final void lost(String lock) {
         claims.remove(lock);
+    }
+
+    /** Called when the store may remove these claims from now on, although their time has not elapsed. */
+    final void expire(String lock, Predicate<Claim> which) {
+        long now = simulation.scheduler.now();
+        claims.put(
+                lock,
+                claimsOf(lock).stream()
+                        .map(claim ->
+                                which.test(claim) ? new Claim(claim.holder(), claim.host(), claim.token(), now) : claim)
+                        .toList());
     }
 
     /** Called after each change of a lock. Passes the change to the checkers, and may trigger a fault. */
