@@ -197,7 +197,7 @@ final class RedisStore extends Store implements Server.Observer {
     }
 
     /** A standalone server without replicas. */
-    private record Connections(ScriptExecutor scripts, Subscription.Source subscriptions) implements RedisServers {
+    record Connections(ScriptExecutor scripts, Subscription.Source subscriptions) implements RedisServers {
 
         @Override
         public CompletableFuture<LockGrant> replicated(LockGrant grant) {

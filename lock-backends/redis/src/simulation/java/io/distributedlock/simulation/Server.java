@@ -85,7 +85,17 @@ final class Server {
         wires.clear();
     }
 
+    /** A script that fails ends the run, so that its seed is reported. */
     Object run(Request request) {
+        try {
+            return runAndPublish(request);
+        } catch (IllegalStateException failure) {
+            store.simulation.history.violation("", "%s failed on %s: %s", request.script(), this, failure.getMessage());
+            return null;
+        }
+    }
+
+    private Object runAndPublish(Request request) {
         subscribers.values().forEach(all -> all.removeIf(one -> !one.wire().isOpenAtServer()));
         subscribers.values().removeIf(List::isEmpty);
         ScriptRunner.Outcome outcome = runner.run(
