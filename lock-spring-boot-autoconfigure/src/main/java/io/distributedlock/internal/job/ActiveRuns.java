@@ -2,20 +2,25 @@ package io.distributedlock.internal.job;
 
 import io.distributedlock.Lease;
 import io.distributedlock.job.JobRecord.Outcome;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The runs whose method is executing. A shutdown updates their records while the store is still connected. */
 final class ActiveRuns {
 
-    private static final long SHUTDOWN_WAIT_SECONDS = 2;
+    private static final Duration SHUTDOWN_WAIT = Duration.ofSeconds(2);
 
-    private final Set<Run> all = ConcurrentHashMap.newKeySet();
+    private final Set<Run> all = new CopyOnWriteArraySet<>();
+    private final JobTimer timer;
+
+    ActiveRuns(JobTimer timer) {
+        this.timer = timer;
+    }
 
     /** Registers a run on the current thread, until it is closed. */
     Run begin(JobSpec job, JobRunner runner, JobBody body, Lease lease, JobState before, Instant due, Instant began) {
@@ -31,12 +36,14 @@ final class ActiveRuns {
 
     /** Reverts the attempt counts of the runs that the shutdown may interrupt. */
     void revertAttempts(Executor background) {
-        CompletableFuture.allOf(all.stream()
-                        .filter(run -> run.job.takesOver() && !run.mayCauseShutdown)
-                        .map(run -> CompletableFuture.runAsync(run::revertAttempt, background))
-                        .toArray(CompletableFuture<?>[]::new))
-                .completeOnTimeout(null, SHUTDOWN_WAIT_SECONDS, TimeUnit.SECONDS)
-                .join();
+        CompletableFuture<Void> reverted = CompletableFuture.allOf(all.stream()
+                .filter(run -> run.job.takesOver() && !run.mayCauseShutdown)
+                .map(run -> CompletableFuture.runAsync(run::revertAttempt, background))
+                .toArray(CompletableFuture<?>[]::new));
+        if (!reverted.isDone()) {
+            timer.delayed(SHUTDOWN_WAIT, Runnable::run).execute(() -> reverted.complete(null));
+        }
+        timer.join(reverted);
     }
 
     /** Whether a thread is blocked in {@code System.exit}, while a shutdown hook closes the context. */
@@ -74,7 +81,7 @@ final class ActiveRuns {
         /** Records the outcome. A run that has closed its context revises it only if its lock has outlived that. */
         void end(Outcome outcome) {
             if (!hasEnded || lease.isHeld()) {
-                JobRecords.end(job, lease, before, outcome, due, began, runner.now());
+                JobRecords.end(job, lease, before, outcome, due, began, runner.now(), timer);
                 hasEnded = true;
             }
         }
