@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The runs whose method is executing. A shutdown updates their records while the store is still connected. */
 final class ActiveRuns {
@@ -66,6 +67,7 @@ final class ActiveRuns {
         private final Instant began;
         private volatile boolean mayCauseShutdown;
         private volatile boolean hasEnded;
+        private volatile Due.@Nullable End unrecorded;
 
         private Run(
                 JobSpec job, JobRunner runner, JobBody body, Lease lease, JobState before, Instant due, Instant began) {
@@ -81,13 +83,20 @@ final class ActiveRuns {
         /** Records the outcome. A run that has closed its context revises it only if its lock has outlived that. */
         void end(Outcome outcome) {
             if (!hasEnded || lease.isHeld()) {
-                JobRecords.end(job, lease, before, outcome, due, began, runner.now(), timer);
+                Instant ended = runner.now();
+                boolean isRecorded = JobRecords.end(job, lease, before, outcome, due, began, ended, timer);
+                unrecorded = isRecorded ? null : new Due.End(outcome, began, ended);
                 hasEnded = true;
             }
         }
 
         boolean hasEnded() {
             return hasEnded;
+        }
+
+        /** The end of this run, if the store has not confirmed its record. */
+        Due.@Nullable End unrecorded() {
+            return unrecorded;
         }
 
         void revertAttempt() {

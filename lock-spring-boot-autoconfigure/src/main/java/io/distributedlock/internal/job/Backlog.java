@@ -45,6 +45,8 @@ final class Backlog {
     }
 
     void addAll(Backlog other) {
+        // A due time whose run has ended replaces the same one that is waiting to run.
+        other.times.stream().filter(due -> due.unrecorded() != null).forEach(times::remove);
         times.addAll(other.times);
         timeouts = Math.max(timeouts, other.timeouts);
         while (times.size() > MAX_SIZE) {
@@ -68,6 +70,25 @@ final class Backlog {
         if (times.removeIf(due -> DueTimes.skips(job, runner, state, due, true, false))) {
             timeouts = 0;
         }
+    }
+
+    /**
+     * Writes the record of the oldest run that has ended without one, and removes its due time. It is removed even if
+     * the write fails again, so that it cannot block the others.
+     *
+     * @return {@code false} if there is no such run
+     * @throws RecordUnavailable if the current records cannot be read
+     */
+    boolean recordEndedRun(JobRunner runner, Lease lease, JobTimer timer) {
+        for (Due due : times) {
+            Due.End end = due.unrecorded();
+            if (end != null) {
+                JobState state = JobRecords.read(job, lease, runner.now());
+                JobRecords.end(job, lease, state, end.outcome(), due.time(), end.began(), end.ended(), timer);
+                return times.remove(due);
+            }
+        }
+        return false;
     }
 
     /** Records that the scheduler's thread has timed out waiting for the lock. */

@@ -11,6 +11,7 @@ import io.distributedlock.engine.LockEngine;
 import io.distributedlock.job.DueTime;
 import io.distributedlock.job.JobRecord;
 import io.distributedlock.job.JobRecord.Outcome;
+import io.distributedlock.job.Missed;
 import io.distributedlock.spi.LockBackend;
 import io.distributedlock.spi.support.ForwardingLockBackend;
 import java.time.Duration;
@@ -122,6 +123,22 @@ class FailedRunsTests extends JobFixture {
         assertThat(runs).containsExactly("one", "one");
     }
 
+    /** The next holder has read the record, so the store rejects the end of the run. */
+    @Test
+    void runWhoseEndWasRejectedIsRecordedLaterAndNotRepeated() {
+        two.runAt(DUE.minusSeconds(60));
+        one.runAt(DUE, () -> {
+            one.engine.forceRelease(JOB);
+            two.runAt(DUE.plusSeconds(60));
+            assertThat(two.last().missed()).containsExactly(new Missed(DUE, DUE));
+        });
+
+        await().atMost(Duration.ofSeconds(30)).until(() -> one.last().missed().isEmpty());
+        assertThat(one.last().outcome()).isEqualTo(Outcome.DONE);
+        assertThat(one.last().through()).isEqualTo(DUE.plusSeconds(60));
+        assertThat(runs).containsExactly("two", "one", "two");
+    }
+
     @Test
     void dueTimeThatPassesWhileTheSchedulerWaitsForTheStoreIsRun() {
         AtomicReference<Runnable> duringNextRequest = new AtomicReference<>(() -> {});
@@ -156,6 +173,30 @@ class FailedRunsTests extends JobFixture {
 
         await().until(() -> one.record().isPresent());
         assertThat(one.record()).map(JobRecord::outcome).contains(Outcome.DONE);
+        assertThat(runs).containsExactly("one", "one");
+    }
+
+    @Test
+    void runThatCouldNotReachAnotherLockHasFailed() {
+        assertThatExceptionOfType(LockBackendException.class)
+                .isThrownBy(() -> one.runAt(DUE, () -> {
+                    throw new LockBackendException("order:1", "Could not acquire the lock: connection reset", null);
+                }));
+
+        assertThat(one.record()).map(JobRecord::outcome).contains(Outcome.FAILED);
+    }
+
+    @Test
+    void retryDoesNotRepeatACompletedRunBecauseALaterOneFailed() {
+        one.runAt(DUE);
+        assertThatIllegalStateException()
+                .isThrownBy(() -> one.runAt(DUE.plusSeconds(60), () -> {
+                    throw new IllegalStateException("the mail server is unavailable");
+                }));
+
+        isRetry = true;
+        two.runAt(DUE.plusSeconds(20));
+
         assertThat(runs).containsExactly("one", "one");
     }
 
