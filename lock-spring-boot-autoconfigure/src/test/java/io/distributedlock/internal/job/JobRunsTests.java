@@ -85,6 +85,15 @@ class JobRunsTests extends JobFixture {
     }
 
     @Test
+    void recordKeepsTheLatestFiveGaps() {
+        for (int minute = 0; minute <= 12; minute += 2) {
+            one.runAt(DUE.plusSeconds(60L * minute));
+        }
+
+        assertThat(one.last().missed()).hasSize(5).endsWith(new Missed(DUE.plusSeconds(660), DUE.plusSeconds(660)));
+    }
+
+    @Test
     void fixedRateRunsOncePerPeriodAmongAllInstances() {
         schedule = "afterAMinute";
         one.runAt(DUE);
