@@ -1,8 +1,11 @@
 package io.distributedlock.testserver;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +49,14 @@ final class EtcdProcess extends ServerProcess {
 
     String url() {
         return "http://127.0.0.1:" + port;
+    }
+
+    boolean isLeader() throws IOException {
+        URLConnection metrics = URI.create(url() + "/metrics").toURL().openConnection();
+        metrics.setReadTimeout(30_000);
+        try (InputStream text = metrics.getInputStream()) {
+            return new String(text.readAllBytes(), StandardCharsets.UTF_8).contains("\netcd_server_is_leader 1");
+        }
     }
 
     private String peerUrl() {

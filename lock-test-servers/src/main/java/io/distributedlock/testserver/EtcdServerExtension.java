@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -113,6 +114,21 @@ public final class EtcdServerExtension extends ServerExtension {
      */
     public void resume(int member) {
         own(member).send(Signal.CONT);
+    }
+
+    /**
+     * Finds the leader. All members must be running.
+     *
+     * @return its index in {@link #urls()}; empty during an election
+     * @throws IOException if a member does not reply
+     */
+    public OptionalInt leader() throws IOException {
+        for (int member = 0; member < size; member++) {
+            if (own(member).isLeader()) {
+                return OptionalInt.of(member);
+            }
+        }
+        return OptionalInt.empty();
     }
 
     private EtcdProcess own(int member) {

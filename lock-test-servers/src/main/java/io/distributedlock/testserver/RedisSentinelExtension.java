@@ -104,6 +104,38 @@ public final class RedisSentinelExtension extends RedisGroup {
         servers.get(server).run("ACL SETUSER default +ping");
     }
 
+    /**
+     * Keeps the Sentinels from replacing a primary that is only slow, and from aborting a slow {@link #failOver()}.
+     *
+     * @throws IOException if a Sentinel does not reply
+     */
+    public void disableAutomaticFailover() throws IOException {
+        for (RedisServerProcess sentinel : sentinels()) {
+            sentinel.run("SENTINEL SET main down-after-milliseconds 3600000 failover-timeout 60000");
+        }
+    }
+
+    /**
+     * Promotes a replica while the primary still accepts writes, which are lost. Returns when the former primary has
+     * become a replica.
+     *
+     * @throws IOException if a server does not reply
+     */
+    public void failOver() throws IOException {
+        int former = awaitPrimary(SERVERS - 1);
+        // The command is rejected until the Sentinel knows a suitable replica.
+        await("start of a failover")
+                .atMost(FORM_TIMEOUT.multipliedBy(2))
+                .until(() -> sentinels().get(0).run("SENTINEL FAILOVER main"), "+OK"::equals);
+        int promoted = await("failover")
+                .atMost(FORM_TIMEOUT.multipliedBy(2))
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> primary(0), number -> number >= 0 && number != former);
+        // The Sentinels would do this, but only after 8 s.
+        servers.get(former).run("REPLICAOF 127.0.0.1 " + servers.get(promoted).port());
+        awaitPrimary(SERVERS - 1);
+    }
+
     private List<RedisServerProcess> sentinels() {
         return servers.subList(SERVERS, servers.size());
     }

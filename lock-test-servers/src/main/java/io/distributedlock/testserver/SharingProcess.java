@@ -4,7 +4,6 @@ import io.distributedlock.HolderInfo;
 import io.distributedlock.LockMode;
 import io.distributedlock.spi.LockBackend;
 import io.distributedlock.spi.LockClaim;
-import io.distributedlock.testkit.MixedLoad;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -16,9 +15,8 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The commands of a {@link MixedLoadTests} process: {@code load} takes part in the mixed load; {@code hold} holds a
- * lock of each kind until the test writes another line; {@code notes} reads and writes notes. Uses only API that the
- * released version has.
+ * The commands of a {@link MixedVersionTests} process: {@code hold} holds a lock of each kind until the test writes
+ * another line; {@code notes} reads and writes notes. Uses only API that the released version has.
  */
 @SuppressWarnings("SystemOut") // the test reads the output
 public final class SharingProcess {
@@ -73,10 +71,6 @@ public final class SharingProcess {
     public static void run(LockBackend backend) throws Exception {
         BufferedReader test = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         String task = test.readLine();
-        if ("load".equals(task)) {
-            MixedLoad.runProcess(backend, test.readLine(), test.readLine());
-            return;
-        }
         try (backend) {
             if ("notes".equals(task)) {
                 new SharingProcess(backend).exchangeNotes(test);

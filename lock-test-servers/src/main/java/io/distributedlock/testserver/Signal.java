@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /** A POSIX signal. */
@@ -63,7 +64,8 @@ public enum Signal {
         long end = System.nanoTime() + PAUSE_TIMEOUT.toNanos();
         while (Files.isDirectory(threads) && !arePaused(threads)) {
             if (System.nanoTime() - end > 0) {
-                throw new IllegalStateException("Process " + process.pid() + " was not paused within " + PAUSE_TIMEOUT);
+                throw new IllegalStateException(
+                        "Process " + process.pid() + " was not paused within " + PAUSE_TIMEOUT, new TimeoutException());
             }
             Thread.onSpinWait();
         }

@@ -10,13 +10,16 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
-/** A TCP proxy that can delay or drop replies, break connections, and redirect to another server. */
+/** A TCP proxy that can delay requests, delay or drop replies, break connections, and redirect to another server. */
 public final class TcpProxy implements AutoCloseable {
 
     private record Chunk(ByteBuffer bytes, long dueNanos) {}
@@ -24,10 +27,12 @@ public final class TcpProxy implements AutoCloseable {
     private final ServerSocket listener;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final Set<Socket> silenced = ConcurrentHashMap.newKeySet();
+    private final Map<Socket, Duration> late = new ConcurrentHashMap<>();
     private final ByteArrayOutputStream recorded = new ByteArrayOutputStream();
     private volatile boolean recording;
     private volatile int serverPort;
     private volatile long delayNanos;
+    private volatile long requestDelayNanos;
     private volatile long dropRepliesBefore = System.nanoTime();
     private volatile boolean broken;
     private volatile boolean halfOpen;
@@ -51,6 +56,11 @@ public final class TcpProxy implements AutoCloseable {
         serverPort = port;
     }
 
+    /** Delays each request by at least this time, and by up to twice as much on a busy connection. */
+    public void delayRequests(Duration delay) {
+        requestDelayNanos = delay.toNanos();
+    }
+
     public void delayReplies(Duration delay) {
         delayNanos = delay.toNanos();
     }
@@ -66,6 +76,23 @@ public final class TcpProxy implements AutoCloseable {
      */
     public void silence() {
         silenced.addAll(sockets);
+    }
+
+    /**
+     * Open connections hold back their requests, and deliver them this long after the client's side has closed: see
+     * {@link #cutClients}. New connections work.
+     */
+    public void holdRequestsUntilClosed(Duration delay) {
+        clients().filter(client -> !client.isClosed()).forEach(client -> late.put(client, delay));
+    }
+
+    /** Closes the client's side of all connections. The server's side follows once it has all requests. */
+    public void cutClients() {
+        clients().forEach(TcpProxy::closeQuietly);
+    }
+
+    private Stream<Socket> clients() {
+        return sockets.stream().filter(socket -> socket.getLocalPort() == port());
     }
 
     /** Starts recording requests for {@link #repeatRequests}. Only one connection at a time may send. */
@@ -98,7 +125,7 @@ public final class TcpProxy implements AutoCloseable {
     public void goDownHalfOpen() {
         broken = true;
         halfOpen = true;
-        sockets.stream().filter(socket -> socket.getLocalPort() == port()).forEach(TcpProxy::closeQuietly);
+        cutClients();
     }
 
     /** Whether a client is connected. */
@@ -142,20 +169,30 @@ public final class TcpProxy implements AutoCloseable {
         }
     }
 
-    private void forwardRequests(Socket client, Socket server) throws IOException {
+    private void forwardRequests(Socket client, Socket server) throws IOException, InterruptedException {
         byte[] buffer = new byte[64 * 1024];
+        ByteArrayOutputStream held = new ByteArrayOutputStream();
         try (client) {
             InputStream in = client.getInputStream();
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
                 if (recording) {
                     recorded.write(buffer, 0, read);
                 }
-                if (!silenced.contains(client)) {
+                if (late.containsKey(client)) {
+                    held.write(buffer, 0, read);
+                } else if (!silenced.contains(client)) {
+                    TimeUnit.NANOSECONDS.sleep(requestDelayNanos);
                     server.getOutputStream().write(buffer, 0, read);
                 }
             }
         } finally {
-            if (!halfOpen && !silenced.contains(client)) {
+            Duration delay = late.remove(client);
+            if (delay != null) {
+                try (server) {
+                    TimeUnit.NANOSECONDS.sleep(delay.toNanos());
+                    held.writeTo(server.getOutputStream());
+                }
+            } else if (!halfOpen && !silenced.contains(client)) {
                 server.close();
             }
         }

@@ -59,7 +59,7 @@ class EtcdFixture implements BackendFixture {
 
     /** Returns the etcd lease of a claim's instance. */
     long leaseOf(String name, int place) throws Exception {
-        return keys(locks.of(name)).get(place).getLease();
+        return keys(inspector, locks.of(name)).get(place).getLease();
     }
 
     /** Revokes the instance's etcd lease, which deletes all its claim keys. */
@@ -75,7 +75,7 @@ class EtcdFixture implements BackendFixture {
         return locks;
     }
 
-    private List<KeyValue> keys(String prefix) throws Exception {
+    private static List<KeyValue> keys(Client inspector, String prefix) throws Exception {
         GetOption oldestFirst = GetOption.builder()
                 .isPrefix(true)
                 .withSortField(GetOption.SortTarget.CREATE)
@@ -111,7 +111,11 @@ class EtcdFixture implements BackendFixture {
 
     @Override
     public Collection<String> leftovers() throws Exception {
-        return keys(locks.prefix()).stream()
+        return leftovers(inspector, locks);
+    }
+
+    static Collection<String> leftovers(Client inspector, LockKeys locks) throws Exception {
+        return keys(inspector, locks.prefix()).stream()
                 .map(entry -> entry.getKey().toString(UTF_8))
                 .filter(key -> !key.endsWith("!note"))
                 .toList();

@@ -91,6 +91,10 @@ class JdbcFixture implements BackendFixture {
     /** Rows of free locks stay for an hour. */
     @Override
     public Collection<String> leftovers() throws SQLException {
+        return leftovers(database, namespace);
+    }
+
+    static Collection<String> leftovers(TestDatabase database, String namespace) throws SQLException {
         List<String> left = new ArrayList<>();
         try (Connection connection = database.getConnection();
                 PreparedStatement taken = connection.prepareStatement(

@@ -101,8 +101,15 @@ class MongoFixture implements BackendFixture {
     /** Documents of free locks stay for an hour: they have no line for a claim. */
     @Override
     public Collection<String> leftovers() {
+        return leftovers(second, namespace);
+    }
+
+    static Collection<String> leftovers(MongoClient client, String namespace) {
         List<String> left = new ArrayList<>();
-        locks().find(Filters.and(own, Filters.regex("queue", "\n"))).forEach(lock -> left.add(lock.toString()));
+        client.getDatabase(DATABASE)
+                .getCollection(COLLECTION)
+                .find(Filters.and(Filters.eq("_id.namespace", namespace), Filters.regex("queue", "\n")))
+                .forEach(lock -> left.add(lock.toString()));
         return left;
     }
 

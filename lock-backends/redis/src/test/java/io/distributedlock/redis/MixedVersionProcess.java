@@ -3,10 +3,10 @@ package io.distributedlock.redis;
 import io.distributedlock.testserver.SharingProcess;
 import io.lettuce.core.RedisURI;
 
-/** One of the processes of {@link RedisMixedLoadTests}. */
-final class MixedLoadProcess {
+/** One of the processes of {@link RedisMixedVersionTests}. */
+final class MixedVersionProcess {
 
-    private MixedLoadProcess() {}
+    private MixedVersionProcess() {}
 
     /** @param arguments URL of the server, namespace */
     public static void main(String[] arguments) throws Exception {

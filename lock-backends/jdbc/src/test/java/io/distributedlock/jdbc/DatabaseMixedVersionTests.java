@@ -1,7 +1,7 @@
 package io.distributedlock.jdbc;
 
 import io.distributedlock.testserver.MariaDbServerExtension;
-import io.distributedlock.testserver.MixedLoadTests;
+import io.distributedlock.testserver.MixedVersionTests;
 import io.distributedlock.testserver.MySqlServerExtension;
 import io.distributedlock.testserver.PostgresServerExtension;
 import java.sql.SQLException;
@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("stores")
-class DatabaseMixedLoadTests {
+class DatabaseMixedVersionTests {
 
-    abstract static class Contract implements MixedLoadTests {
+    abstract static class Contract implements MixedVersionTests {
 
         abstract TestDatabase database();
 
@@ -27,21 +27,12 @@ class DatabaseMixedLoadTests {
 
         @Override
         public Class<?> process() {
-            return MixedLoadProcess.class;
+            return MixedVersionProcess.class;
         }
 
         @Override
         public String[] store() {
             return new String[] {database().url()};
-        }
-    }
-
-    /** Runs fewer turns, because waiting claims poll at intervals of 50 ms or more. */
-    abstract static class PollingContract extends Contract {
-
-        @Override
-        public int turns() {
-            return 500;
         }
     }
 
@@ -58,7 +49,7 @@ class DatabaseMixedLoadTests {
     }
 
     @Nested
-    class OnMariaDb extends PollingContract {
+    class OnMariaDb extends Contract {
 
         @RegisterExtension
         static final MariaDbServerExtension mariaDb = MariaDbServerExtension.any();
@@ -70,7 +61,7 @@ class DatabaseMixedLoadTests {
     }
 
     @Nested
-    class OnMySql extends PollingContract {
+    class OnMySql extends Contract {
 
         @RegisterExtension
         static final MySqlServerExtension mySql = MySqlServerExtension.any();
@@ -82,7 +73,7 @@ class DatabaseMixedLoadTests {
     }
 
     @Nested
-    class OnH2 extends PollingContract {
+    class OnH2 extends Contract {
 
         private static Server server;
 

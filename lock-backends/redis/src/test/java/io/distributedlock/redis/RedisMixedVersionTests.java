@@ -2,14 +2,14 @@ package io.distributedlock.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.distributedlock.testserver.MixedLoadTests;
+import io.distributedlock.testserver.MixedVersionTests;
 import org.junit.jupiter.api.AfterEach;
 
-class RedisMixedLoadTests extends AbstractRedisTests implements MixedLoadTests {
+class RedisMixedVersionTests extends AbstractRedisTests implements MixedVersionTests {
 
     @Override
     public Class<?> process() {
-        return MixedLoadProcess.class;
+        return MixedVersionProcess.class;
     }
 
     @Override

@@ -1,0 +1,84 @@
+package io.distributedlock.etcd;
+
+import static org.awaitility.Awaitility.await;
+
+import io.distributedlock.testserver.EtcdServerExtension;
+import io.distributedlock.testserver.storm.Store;
+import io.distributedlock.testserver.storm.StormProcess;
+import io.distributedlock.testserver.storm.StormTests;
+import io.etcd.jetcd.Client;
+import io.etcd.jetcd.ClientBuilder;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.UUID;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class EtcdStormTests {
+
+    abstract static class Contract implements StormTests {
+
+        private static final Duration SESSION = Duration.ofSeconds(5);
+
+        /** @param arguments comma-separated URLs, namespace */
+        public static void main(String[] arguments) throws Exception {
+            ClientBuilder client = Client.builder().endpoints(arguments[0].split(",", -1));
+            if (StormProcess.isReleasedVersion()) {
+                client.interceptor(new NoOrphanSearch());
+            }
+            StormProcess.run(new EtcdLockBackend(client, "/locks", arguments[1], SESSION));
+        }
+
+        static Store at(List<String> urls) {
+            String namespace = "storm-" + UUID.randomUUID();
+            return Store.of(() -> leftovers(urls.get(0), namespace), String.join(",", urls), namespace)
+                    .withSession(SESSION);
+        }
+
+        private static Collection<String> leftovers(String url, String namespace) throws Exception {
+            try (Client client = Client.builder().endpoints(url).build()) {
+                return EtcdFixture.leftovers(client, LockKeys.of("/locks", namespace));
+            }
+        }
+    }
+
+    /** Each instance has two connections, so its requests overtake each other. */
+    @Nested
+    @Tag("faults")
+    class OnOneServer extends Contract {
+
+        @RegisterExtension
+        static final EtcdServerExtension etcd = EtcdServerExtension.cluster(1);
+
+        @Override
+        public Store store() {
+            String url = etcd.urls().get(0);
+            return at(List.of(url, url));
+        }
+    }
+
+    /** Nothing is lost with the leader. It is never paused, because etcd before 3.4.31 then revokes live leases. */
+    @Nested
+    @Tag("topologies")
+    class OnCluster extends Contract {
+
+        @RegisterExtension
+        static final EtcdServerExtension etcd = EtcdServerExtension.cluster(3);
+
+        @Override
+        public Store store() {
+            return at(etcd.urls())
+                    .withoutReleasedVersion() // without its search, it keeps the orphans of a crash
+                    .withFault("crash of the leader", () -> {
+                        int leader = await().atMost(Duration.ofMinutes(1))
+                                .until(etcd::leader, OptionalInt::isPresent)
+                                .orElseThrow();
+                        etcd.kill(leader);
+                        etcd.start(leader);
+                    });
+        }
+    }
+}

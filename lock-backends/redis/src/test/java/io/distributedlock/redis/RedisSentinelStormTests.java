@@ -1,0 +1,41 @@
+package io.distributedlock.redis;
+
+import io.distributedlock.testserver.RedisSentinelExtension;
+import io.distributedlock.testserver.storm.Store;
+import io.distributedlock.testserver.storm.StormProcess;
+import io.distributedlock.testserver.storm.StormTests;
+import io.lettuce.core.RedisURI;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Replication is asynchronous, so a failover may lose recent grants, renewals and notes. */
+@Tag("topologies")
+class RedisSentinelStormTests extends ClosingTests implements StormTests {
+
+    @RegisterExtension
+    static final RedisSentinelExtension SERVERS = new RedisSentinelExtension();
+
+    /** @param arguments URL of the Sentinels, namespace */
+    public static void main(String[] arguments) throws Exception {
+        StormProcess.run(RedisLockBackend.builder(RedisURI.create(arguments[0]))
+                .namespace(arguments[1])
+                .build());
+    }
+
+    @Override
+    public Store store() throws IOException {
+        SERVERS.disableAutomaticFailover();
+        Redis first = closedAfterTheTest(new Redis(SERVERS.uri(0)));
+        return Store.of(() -> leftovers(first), SERVERS.uri(), first.namespace)
+                .withoutProxies()
+                .withLossyFault("failover", SERVERS::failOver);
+    }
+
+    private static List<String> leftovers(Redis first) {
+        try (Redis primary = first.at(SERVERS.uri(SERVERS.awaitPrimary(0)))) {
+            return primary.stored.leftovers();
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.distributedlock.redis;
+
+import static org.awaitility.Awaitility.await;
+
+import io.distributedlock.testserver.RedisNodesExtension;
+import io.distributedlock.testserver.TcpProxy;
+import io.distributedlock.testserver.storm.Store;
+import io.distributedlock.testserver.storm.StormProcess;
+import io.distributedlock.testserver.storm.StormTests;
+import io.lettuce.core.KillArgs;
+import io.lettuce.core.RedisException;
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.codec.StringCodec;
+import io.lettuce.core.output.StatusOutput;
+import io.lettuce.core.protocol.CommandArgs;
+import io.lettuce.core.protocol.ProtocolKeyword;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** A primary and a replica behind one address, as with a Kubernetes service. */
+@Tag("faults")
+class RedisStormTests extends ClosingTests implements StormTests {
+
+    @RegisterExtension
+    static final RedisNodesExtension SERVERS = new RedisNodesExtension(2);
+
+    private List<Redis> servers;
+    private TcpProxy address;
+    private int primary;
+
+    /** @param arguments URL of the server, namespace */
+    public static void main(String[] arguments) throws Exception {
+        StormProcess.run(RedisLockBackend.builder(RedisURI.create(arguments[0]))
+                .namespace(arguments[1])
+                .build());
+    }
+
+    @Override
+    public Store store() throws IOException {
+        Redis first = closedAfterTheTest(new Redis(SERVERS.uris().get(0)));
+        servers = List.of(first, closedAfterTheTest(first.at(SERVERS.uris().get(1))));
+        first.commands().replicaofNoOne(); // a retry finds the roles that the first attempt left
+        servers.get(1).follow(first);
+        address = closedAfterTheTest(new TcpProxy(first.uri.getPort()));
+        return Store.of(() -> servers.get(primary).stored.leftovers(), "redis://" + address.address(), first.namespace)
+                .withFault("failover", this::failOver)
+                .withFault("stall", this::stall)
+                .withFault("loss of the subscriptions", this::killSubscriptions);
+    }
+
+    private void killSubscriptions() {
+        servers.get(primary).commands().clientKill(KillArgs.Builder.typePubsub());
+    }
+
+    private void stall() {
+        SERVERS.pause(primary);
+        pass(Duration.ofSeconds(1));
+        SERVERS.resume(primary);
+    }
+
+    /** The replica catches up before it is promoted, so nothing is lost. Open connections stay with the former primary. */
+    private void failOver() {
+        Redis former = servers.get(primary);
+        Redis next = servers.get(1 - primary);
+        ProtocolKeyword failover = () -> "FAILOVER".getBytes(StandardCharsets.US_ASCII);
+        // The server rejects the command during another failover, and before its replica has reconnected.
+        await().atMost(LONG).ignoreExceptionsInstanceOf(RedisException.class).until(() -> {
+            if (isPrimary(former)) {
+                former.commands()
+                        .dispatch(failover, new StatusOutput<>(StringCodec.UTF8), new CommandArgs<>(StringCodec.UTF8));
+            }
+            return isPrimary(next) && !isPrimary(former);
+        });
+        primary = 1 - primary;
+        address.redirectTo(next.uri.getPort());
+    }
+
+    private static boolean isPrimary(Redis server) {
+        return server.commands().role().get(0).equals("master");
+    }
+}
