@@ -3,6 +3,12 @@ on:
   push:
     branches: [main]
   pull_request:
+  workflow_call:
+    inputs:
+      all:
+        description: Adds the checks that only a release needs
+        type: boolean
+        default: false
 permissions:
   contents: read
 jobs:
@@ -12,7 +18,7 @@ jobs:
     container:
       image: debian:12
       options: --init --shm-size=1g
-    timeout-minutes: 90
+    timeout-minutes: ${{ inputs.all && 150 || 90 }}
     steps:
       - run: apt-get -q update && apt-get -q install -y --no-install-recommends bzip2 ca-certificates curl git procps unzip
       - uses: actions/checkout@v5
@@ -32,4 +38,4 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      - run: .ci/run
+      - run: .ci/run ${{ inputs.all && '--all' || '' }}
