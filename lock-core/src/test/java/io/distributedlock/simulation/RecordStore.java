@@ -5,10 +5,12 @@ import io.distributedlock.spi.queue.AskingBackend;
 import io.distributedlock.spi.queue.QueueBackend;
 import io.distributedlock.spi.queue.QueueBackend.Stored;
 import io.distributedlock.spi.queue.SimulatedBackends;
+import io.distributedlock.spi.queue.WriteResult;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +19,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 
 /** A model of a database or MongoDB: records that the real {@link QueueBackend} replaces by compare-and-set. */
 final class RecordStore extends Store {
@@ -97,27 +100,88 @@ final class RecordStore extends Store {
         }
     }
 
+    /** How a backend writes several records. */
+    private enum Batches {
+        /** One by one, as a backend that implements only single reads and writes. */
+        NONE,
+        /** In one commit with a result for each, as PostgreSQL does. */
+        EXACT,
+        /** With only a total, and not atomically, as MongoDB does. */
+        COUNTED
+    }
+
     private final class Backend extends SimulatedBackends.Queue {
 
         private final Host host;
+        private final Batches batches = List.of(Batches.values()).get(simulation.dice.nextInt(Batches.values().length));
 
         Backend(Host host) {
-            super(host, host, List.of(new Stripe(host), new Stripe(host)));
+            super(
+                    host,
+                    host,
+                    Stream.generate(() -> new Stripe(host))
+                            .limit(simulation.dice.nextInt(1, 3))
+                            .toList());
             this.host = host;
             backends.put(instance, this);
         }
 
-        /** MongoDB reads its clock when a command arrives, which may be long before the command runs. */
         @Override
         protected Stored read(String name) throws IOException {
+            return readBatch(List.of(name)).get(0);
+        }
+
+        /** MongoDB reads its clock when a command arrives, which may be long before the command runs. */
+        @Override
+        protected List<Stored> readBatch(List<String> names) throws IOException {
             long sent = micros();
             boolean clockIsReadEarly = simulation.faults.areOn() && simulation.dice.nextBoolean();
-            return host.link.call(() -> RecordStore.this.read(name, clockIsReadEarly ? sent : micros()));
+            return host.link.call(() -> names.stream()
+                    .map(name -> RecordStore.this.read(name, clockIsReadEarly ? sent : micros()))
+                    .toList());
         }
 
         @Override
         protected OptionalLong write(Write write) throws IOException {
             return host.link.call(() -> RecordStore.this.write(host, write));
+        }
+
+        @Override
+        protected boolean supportsBatches() {
+            return batches != Batches.NONE;
+        }
+
+        @Override
+        protected List<WriteResult> writeBatch(List<Write> writes) throws Exception {
+            if (batches == Batches.NONE) {
+                return super.writeBatch(writes);
+            }
+            simulation.history.add("", "%s writes a batch of %d", host, writes.size());
+            int skipped = simulation.faults.areOn() && simulation.dice.oneIn(10)
+                    ? simulation.dice.nextInt(writes.size())
+                    : writes.size();
+            List<Write> applied = writes.subList(0, skipped);
+            List<WriteResult> results = new ArrayList<>(batches == Batches.EXACT ? commit(applied) : count(applied));
+            results.addAll(Collections.nCopies(writes.size() - skipped, WriteResult.of(WriteResult.Status.SKIPPED)));
+            return results;
+        }
+
+        private List<WriteResult> commit(List<Write> writes) throws IOException {
+            return host.link.call(() -> writes.stream()
+                    .map(write -> WriteResult.of(RecordStore.this.write(host, write)))
+                    .toList());
+        }
+
+        /** Other instances can act between the two halves and the read, and the connection can fail there. */
+        private List<WriteResult> count(List<Write> writes) throws IOException {
+            int half = writes.size() / 2;
+            List<WriteResult> unreported = new ArrayList<>(commit(writes.subList(0, half)));
+            unreported.addAll(commit(writes.subList(half, writes.size())));
+            long count = unreported.stream()
+                    .filter(result -> result.status() == WriteResult.Status.WRITTEN)
+                    .count();
+            return WriteResult.fromCount(
+                    writes, count, readBatch(writes.stream().map(Write::name).toList()));
         }
 
         @Override

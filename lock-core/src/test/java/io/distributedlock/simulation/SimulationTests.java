@@ -48,6 +48,7 @@ class SimulationTests {
                         .toList())
                 .allMatch(history -> history.count("GRANT") > 0)
                 .anyMatch(history -> history.count("FAULT") > 0)
+                .anyMatch(history -> history.count("writes a batch") > 0)
                 .anyMatch(history -> history.count("leaves a note") > 0);
     }
 }

@@ -48,8 +48,10 @@ class DatabaseClockTests {
         try {
             long inserted = table.write("", new Write("a", 0, 1, "")).orElseThrow();
             long updated = table.write("", new Write("a", 1, 2, "")).orElseThrow();
-            long renewed =
-                    table.writeAll("", List.of(new Write("a", 2, 3, ""))).get(0).orElseThrow();
+            long renewed = new BatchStatements(table, "")
+                    .write(List.of(new Write("a", 2, 3, "")))
+                    .get(0)
+                    .time();
             long read = table.read("a").now();
 
             Instant expected = Instant.now().plus(Duration.ofHours(hours));

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.distributedlock.LockInfo;
 import io.distributedlock.spi.queue.QueueBackend.Stored;
 import io.distributedlock.spi.queue.QueueBackend.Write;
+import io.distributedlock.spi.queue.WriteResult;
+import io.distributedlock.spi.queue.WriteResult.Status;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -120,14 +122,55 @@ abstract class LockTableContract {
             }
         }
 
-        List<OptionalLong> times = one.writeAll(PREFIX, batch);
+        List<WriteResult> times = new BatchStatements(one, PREFIX).write(batch);
 
         assertThat(times).hasSameSizeAs(batch);
         for (int i = 0; i < batch.size(); i++) {
             Stored row = stored(batch.get(i).name());
             boolean refused = changed.contains(batch.get(i).name());
             assertThat(row.queue()).isEqualTo(refused ? "foreign" : "own");
-            assertThat(times.get(i)).isEqualTo(refused ? OptionalLong.empty() : OptionalLong.of(row.written()));
+            assertThat(times.get(i))
+                    .isEqualTo(refused ? WriteResult.of(Status.REFUSED) : WriteResult.written(row.written()));
+        }
+    }
+
+    @Test
+    void batchInsertsOnlyRowsThatAreAbsent() throws SQLException {
+        insert("b", "c");
+        BatchStatements batch = new BatchStatements(one, PREFIX);
+
+        List<WriteResult> results = batch.write(List.of(
+                new Write("a", 0, 11, "own"),
+                new Write("b", 0, 12, "own"),
+                new Write("c", 1, 13, "own"),
+                new Write("d", 0, 14, "own")));
+
+        List<Stored> rows = batch.read(List.of("a", "b", "c", "d", "absent"));
+        assertThat(rows).extracting(Stored::version).containsExactly(11L, 1L, 13L, 14L, 0L);
+        assertThat(results)
+                .containsExactly(
+                        WriteResult.written(rows.get(0).written()),
+                        WriteResult.of(Status.REFUSED),
+                        WriteResult.written(rows.get(2).written()),
+                        WriteResult.written(rows.get(3).written()));
+    }
+
+    @Test
+    void batchKeepsNamesAsText() throws SQLException {
+        List<String> names =
+                List.of("A", "NULL", "a", "a ", "a\"b\\c", "it's", "%s?", "{x,y}", "\u00E4", "\uD83D\uDD12");
+        BatchStatements batch = new BatchStatements(one, "");
+
+        batch.write(names.stream()
+                .map(name -> new Write(name, 0, 1 + names.indexOf(name), ""))
+                .toList());
+        batch.write(names.stream()
+                .map(name -> new Write(name, 1 + names.indexOf(name), 100 + names.indexOf(name), name))
+                .toList());
+
+        assertThat(batch.read(names)).extracting(Stored::queue).isEqualTo(names);
+        for (String name : names) {
+            assertThat(two.read(name).queue()).isEqualTo(name);
         }
     }
 
@@ -136,9 +179,10 @@ abstract class LockTableContract {
         insert("b");
 
         assertThat(one.write(PREFIX, new Write("a", 1, 2, "own"))).isEmpty();
-        assertThat(one.writeAll(PREFIX, List.of(new Write("a", 1, 3, "own"), new Write("b", 1, 4, "own"))))
-                .extracting(OptionalLong::isPresent)
-                .containsExactly(false, true);
+        assertThat(new BatchStatements(one, PREFIX)
+                        .write(List.of(new Write("a", 1, 3, "own"), new Write("b", 1, 4, "own"))))
+                .extracting(WriteResult::status)
+                .containsExactly(Status.REFUSED, Status.WRITTEN);
 
         assertThat(stored("a").version()).isZero();
     }
@@ -390,9 +434,10 @@ abstract class LockTableContract {
 
         long updated = one.write(PREFIX, new Write("a", 1, 2, FREE)).orElseThrow();
         long inserted = one.write(PREFIX, new Write("d", 0, 3, FREE)).orElseThrow();
-        long renewed = one.writeAll(PREFIX, List.of(new Write("b", 1, 4, FREE), new Write("c", 1, 5, FREE)))
+        long renewed = new BatchStatements(one, PREFIX)
+                .write(List.of(new Write("b", 1, 4, FREE), new Write("c", 1, 5, FREE)))
                 .get(1)
-                .orElseThrow();
+                .time();
         long now = stored("a").now();
 
         assertThat(List.of(old.now(), updated, inserted, renewed, now)).isSorted();

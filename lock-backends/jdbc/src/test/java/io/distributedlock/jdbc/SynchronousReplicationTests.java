@@ -176,8 +176,8 @@ class SynchronousReplicationTests {
             table.write("", new Write("b", 0, 1, ""));
             loseStandby();
 
-            FutureTask<?> batch =
-                    inBackground(() -> table.writeAll("", List.of(new Write("a", 1, 2, ""), new Write("b", 1, 3, ""))));
+            FutureTask<?> batch = inBackground(() ->
+                    new BatchStatements(table, "").write(List.of(new Write("a", 1, 2, ""), new Write("b", 1, 3, ""))));
             interruptUntilDone("pg_cancel_backend", batch);
 
             assertThatThrownBy(batch::get).hasCauseInstanceOf(UnconfirmedCommitException.class);

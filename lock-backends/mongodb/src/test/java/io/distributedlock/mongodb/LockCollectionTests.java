@@ -20,12 +20,13 @@ import io.distributedlock.LockInfo;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.queue.QueueBackend.Stored;
 import io.distributedlock.spi.queue.QueueBackend.Write;
+import io.distributedlock.spi.queue.WriteResult;
+import io.distributedlock.spi.queue.WriteResult.Status;
 import io.distributedlock.testserver.MongoDbServerExtension;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -126,14 +127,15 @@ class LockCollectionTests {
             }
         }
 
-        List<OptionalLong> times = one.writeAll(batch);
+        List<WriteResult> times = one.writeBatch(batch);
 
         assertThat(times).hasSameSizeAs(batch);
         for (int i = 0; i < batch.size(); i++) {
             Stored lock = two.read(batch.get(i).name());
             boolean refused = changed.contains(batch.get(i).name());
             assertThat(lock.queue()).isEqualTo(refused ? "foreign" : "own");
-            assertThat(times.get(i)).isEqualTo(refused ? OptionalLong.empty() : OptionalLong.of(lock.written()));
+            assertThat(times.get(i))
+                    .isEqualTo(refused ? WriteResult.of(Status.REFUSED) : WriteResult.written(lock.written()));
         }
     }
 
@@ -142,11 +144,38 @@ class LockCollectionTests {
         insert("a", "b");
         beforeNextReply.set(() -> two.write(new Write("a", 11, 2, "foreign")));
 
-        List<OptionalLong> times = one.writeAll(List.of(new Write("a", 1, 11, "own"), new Write("b", 1, 12, "own")));
+        List<WriteResult> times = one.writeBatch(List.of(new Write("a", 1, 11, "own"), new Write("b", 1, 12, "own")));
 
         assertThat(times)
                 .containsExactly(
-                        OptionalLong.empty(), OptionalLong.of(two.read("b").written()));
+                        WriteResult.of(Status.REPLACED),
+                        WriteResult.written(two.read("b").written()));
+    }
+
+    @Test
+    void batchCannotTellAReplacedWriteFromARefusedOne() {
+        insert("a", "b", "c");
+        two.write(new Write("b", 1, 3, "foreign"));
+        beforeNextReply.set(() -> two.write(new Write("a", 11, 2, "foreign")));
+
+        assertThat(one.writeBatch(List.of(
+                        new Write("a", 1, 11, "own"), new Write("b", 1, 12, "own"), new Write("c", 1, 13, "own"))))
+                .extracting(WriteResult::status)
+                .containsExactly(Status.UNKNOWN, Status.UNKNOWN, Status.WRITTEN);
+    }
+
+    @Test
+    void batchInsertsOnlyDocumentsThatAreAbsent() {
+        insert("b", "c");
+
+        assertThat(one.writeBatch(List.of(
+                        new Write("a", 0, 11, "own"), new Write("b", 0, 12, "own"), new Write("c", 1, 13, "own"))))
+                .extracting(WriteResult::status)
+                .containsExactly(Status.WRITTEN, Status.REFUSED, Status.WRITTEN);
+
+        assertThat(two.readBatch(List.of("c", "absent", "b", "a")))
+                .extracting(Stored::version)
+                .containsExactly(13L, 0L, 1L, 11L);
     }
 
     @ParameterizedTest(name = "the document is {0}")
@@ -177,7 +206,8 @@ class LockCollectionTests {
     @Test
     void updateDoesNotRestoreADeletedDocument() {
         assertThat(one.write(new Write("a", 1, 2, "own"))).isEmpty();
-        assertThat(one.writeAll(List.of(new Write("a", 1, 3, "own")))).containsExactly(OptionalLong.empty());
+        assertThat(one.writeBatch(List.of(new Write("a", 1, 3, "own"))))
+                .containsExactly(WriteResult.of(Status.REFUSED));
 
         assertThat(two.read("a").version()).isZero();
     }
@@ -190,7 +220,7 @@ class LockCollectionTests {
         try {
             assertThatThrownBy(() -> one.write(new Write("new", 0, 2, "own"))).isInstanceOf(MongoException.class);
             assertThatThrownBy(() -> one.write(new Write("a", 1, 3, "own"))).isInstanceOf(MongoException.class);
-            assertThatThrownBy(() -> one.writeAll(List.of(new Write("b", 1, 4, "own"))))
+            assertThatThrownBy(() -> one.writeBatch(List.of(new Write("b", 1, 4, "own"))))
                     .isInstanceOf(MongoException.class);
         } finally {
             failCommands("off", new Document());
@@ -207,7 +237,7 @@ class LockCollectionTests {
     @Test
     void everyCommandUsesThePrimaryAndTheMajority() {
         one.write(new Write("a", 0, 1, FREE));
-        one.writeAll(List.of(new Write("a", 1, 2, FREE)));
+        one.writeBatch(List.of(new Write("a", 1, 2, FREE)));
         one.read("a");
         setAge(HOUR.multipliedBy(2));
         one.deleteFree(HOUR);
@@ -319,7 +349,8 @@ class LockCollectionTests {
         assertThat(old.now() - old.written()).isGreaterThanOrEqualTo(HOUR.toNanos() / 1_000);
 
         long updated = one.write(new Write("a", 1, 2, FREE)).orElseThrow();
-        long renewed = one.writeAll(List.of(new Write("b", 1, 3, FREE))).get(0).orElseThrow();
+        long renewed =
+                one.writeBatch(List.of(new Write("b", 1, 3, FREE))).get(0).time();
 
         assertThat(List.of(old.now(), updated, renewed, one.read("a").now(), System.currentTimeMillis() * 1_000))
                 .isSorted();

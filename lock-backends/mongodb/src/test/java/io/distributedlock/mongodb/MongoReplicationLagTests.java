@@ -52,7 +52,7 @@ class MongoReplicationLagTests {
             List<CompletableFuture<?>> writes = Stream.<Supplier<?>>of(
                             () -> locks.write(new Write("new", 0, 2, "lagging")),
                             () -> locks.write(new Write("a", 1, 3, "lagging")),
-                            () -> locks.writeAll(
+                            () -> locks.writeBatch(
                                     List.of(new Write("b", 1, 4, "lagging"), new Write("c", 1, 5, "lagging"))))
                     .<CompletableFuture<?>>map(
                             write -> CompletableFuture.supplyAsync(write, task -> new Thread(task).start()))

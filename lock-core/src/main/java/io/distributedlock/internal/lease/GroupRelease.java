@@ -2,9 +2,11 @@ package io.distributedlock.internal.lease;
 
 import io.distributedlock.Lease;
 import io.distributedlock.ReleaseOutcome;
+import io.distributedlock.internal.Burst;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -31,15 +33,29 @@ public final class GroupRelease {
         boolean replies = true;
         while (left > 0) {
             int end = replies ? Math.max(0, left - AT_ONCE) : 0;
-            List<Supplier<ReleaseOutcome>> sent = new ArrayList<>();
-            while (left > end) {
-                Lease lease = leases.get(--left);
-                sent.add(lease instanceof TwoSteps steps ? steps.startRelease() : lease::release);
-            }
+            List<Supplier<ReleaseOutcome>> sent = sendInReverse(leases.subList(end, left), GroupRelease::start);
+            left = end;
             for (Supplier<ReleaseOutcome> reply : sent) {
                 replies &= reply.get() != ReleaseOutcome.UNKNOWN;
             }
         }
+    }
+
+    private static Supplier<ReleaseOutcome> start(Lease lease) {
+        return lease instanceof TwoSteps steps ? steps.startRelease() : lease::release;
+    }
+
+    private static <T> List<T> sendInReverse(List<? extends Lease> leases, Function<Lease, T> release) {
+        if (leases.size() == 1) {
+            return List.of(release.apply(leases.get(0))); // does not queue with the requests of large calls
+        }
+        List<T> sent = new ArrayList<>();
+        Burst.send(() -> {
+            for (int i = leases.size() - 1; i >= 0; i--) {
+                sent.add(release.apply(leases.get(i)));
+            }
+        });
+        return sent;
     }
 
     /** As {@link Lease#releaseAsync} for each. Completes when all have their outcome. */
@@ -49,10 +65,8 @@ public final class GroupRelease {
 
     private static CompletableFuture<Void> releaseAsync(List<? extends Lease> leases, int batchSize) {
         int end = Math.max(0, leases.size() - batchSize);
-        List<CompletableFuture<ReleaseOutcome>> sent = new ArrayList<>();
-        for (int i = leases.size() - 1; i >= end; i--) {
-            sent.add(send(leases.get(i)));
-        }
+        List<CompletableFuture<ReleaseOutcome>> sent =
+                sendInReverse(leases.subList(end, leases.size()), GroupRelease::send);
         CompletableFuture<Void> batch = CompletableFuture.allOf(sent.toArray(CompletableFuture[]::new));
         if (end == 0) {
             return batch;

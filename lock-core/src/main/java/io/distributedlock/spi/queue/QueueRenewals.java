@@ -18,8 +18,6 @@ import java.util.concurrent.TimeoutException;
 /** Renews the leases of a {@link QueueBackend}, in batches for each stripe. */
 final class QueueRenewals {
 
-    private static final int BATCH_SIZE = 200;
-
     /** How long successful renewals wait for the others of the same request, which the engine then retries. */
     private static final Duration BATCH_TIMEOUT = Duration.ofSeconds(1);
 
@@ -40,8 +38,8 @@ final class QueueRenewals {
         }
         names.forEach((stripe, sorted) -> {
             List<String> all = List.copyOf(sorted);
-            for (int from = 0; from < all.size(); from += BATCH_SIZE) {
-                stripe.renew(all.subList(from, Math.min(all.size(), from + BATCH_SIZE)));
+            for (int from = 0; from < all.size(); from += PendingChanges.BATCH_SIZE) {
+                stripe.renew(all.subList(from, Math.min(all.size(), from + PendingChanges.BATCH_SIZE)));
             }
         });
         CompletableFuture<Void> replies = CompletableFuture.allOf(renewals.toArray(CompletableFuture[]::new));

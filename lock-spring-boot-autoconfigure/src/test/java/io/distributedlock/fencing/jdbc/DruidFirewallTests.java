@@ -5,14 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.alibaba.druid.pool.DruidDataSource;
+import com.alibaba.druid.wall.WallFilter;
+import io.distributedlock.LockRequest;
+import io.distributedlock.engine.LockEngine;
 import io.distributedlock.fencing.StaleTokenException;
 import io.distributedlock.internal.client.TableInitializer;
+import io.distributedlock.jdbc.JdbcLockBackend;
 import io.distributedlock.testserver.MariaDbServerExtension;
 import io.distributedlock.testserver.MySqlServerExtension;
 import io.distributedlock.testserver.PostgresServerExtension;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,6 +61,40 @@ class DruidFirewallTests {
         }
     }
 
+    /** On PostgreSQL and H2, the firewall rejects the setup of a connection for locks. */
+    abstract static class WithLocks extends Contract {
+
+        /** An application can give the locks a pool of their own. The second backend has to read the rows first. */
+        @Test
+        void batchesOfLocksPass() throws SQLException {
+            try (FenceDatabase database = open();
+                    DruidDataSource druid = new DruidDataSource()) {
+                druid.setUrl(database.dataSource.getJdbcUrl());
+                druid.setFilters("stat,wall");
+                druid.setTestWhileIdle(false);
+                TableInitializer.forLocks(druid, "druid_lock", DatabaseInitializationMode.ALWAYS)
+                        .initializeDatabase();
+                List<LockRequest> requests = IntStream.range(0, 10)
+                        .mapToObj(i -> LockRequest.of("sku:" + i).waitTime(Duration.ofSeconds(20)))
+                        .toList();
+
+                for (int i = 0; i < 2; i++) {
+                    try (JdbcLockBackend backend = new JdbcLockBackend(druid, "test", "druid_lock");
+                            LockEngine locks = LockEngine.builder(backend).build()) {
+                        locks.acquireAll(requests).close();
+                    }
+                }
+
+                assertThat(druid.getProxyFilters())
+                        .filteredOn(WallFilter.class::isInstance)
+                        .singleElement()
+                        .satisfies(wall -> assertThat(
+                                        ((WallFilter) wall).getProvider().getBlackList())
+                                .isEmpty());
+            }
+        }
+    }
+
     @Nested
     class OnH2 extends Contract {
         @Override
@@ -77,7 +117,7 @@ class DruidFirewallTests {
 
     @Nested
     @Tag("stores")
-    class OnMariaDb extends Contract {
+    class OnMariaDb extends WithLocks {
         @RegisterExtension
         static final MariaDbServerExtension server = MariaDbServerExtension.any();
 
@@ -89,7 +129,7 @@ class DruidFirewallTests {
 
     @Nested
     @Tag("stores")
-    class OnMySql extends Contract {
+    class OnMySql extends WithLocks {
         @RegisterExtension
         static final MySqlServerExtension server = MySqlServerExtension.any();
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -88,6 +89,30 @@ abstract class CallClauses extends ManagerClauses {
                 .hasCauseInstanceOf(LockNotAcquiredException.class);
 
         lease.close();
+        both.assertNothingIsLeft();
+    }
+
+    @Test
+    @DisplayName("has its own outcome among many concurrent calls for other locks")
+    void succeedsOrFailsOnItsOwn() throws Exception {
+        List<LockRequest> requests = IntStream.range(0, 12)
+                .mapToObj(i -> LockRequest.of(i + " of " + name).waitTime(Duration.ZERO))
+                .toList();
+        try (LeaseGroup firstHalf = two.acquireAll(requests.subList(0, 6))) {
+            List<CompletableFuture<LeaseGroup>> calls = requests.stream()
+                    .map(request -> one.startCall(List.of(request)).granted())
+                    .toList();
+
+            for (CompletableFuture<LeaseGroup> refused : calls.subList(0, 6)) {
+                assertThatThrownBy(() -> refused.get(
+                                both.fixture.patience().multipliedBy(12).toNanos(), TimeUnit.NANOSECONDS))
+                        .hasCauseInstanceOf(LockNotAcquiredException.class);
+            }
+            for (CompletableFuture<LeaseGroup> granted : calls.subList(6, 12)) {
+                assertThat(both.resultOf(granted).leases().get(0).release()).isEqualTo(ReleaseOutcome.RELEASED);
+            }
+            assertThat(firstHalf.leases()).allMatch(Lease::isHeld);
+        }
         both.assertNothingIsLeft();
     }
 }

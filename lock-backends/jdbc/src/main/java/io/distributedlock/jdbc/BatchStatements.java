@@ -1,0 +1,218 @@
+package io.distributedlock.jdbc;
+
+import io.distributedlock.spi.queue.QueueBackend.Stored;
+import io.distributedlock.spi.queue.QueueBackend.Write;
+import io.distributedlock.spi.queue.WriteResult;
+import io.distributedlock.spi.queue.WriteResult.Status;
+import java.sql.Array;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The statements that read and write several rows of a {@link LockTable} (ADR 0040). Like its others, they skip rows that
+ * are locked.
+ */
+final class BatchStatements {
+
+    private static final Stored NO_ROW = new Stored(0, "", 0, 0);
+
+    /** The limit keeps the subquery from becoming a join, which may scan the table. */
+    private static final String POSTGRES_READ = """
+        select found.version, found.queue, found.written, %2$s, wanted.position - 1
+        from unnest(?::text[]) with ordinality as wanted(name, position),
+            lateral (select version, queue, written from %1$s where name = wanted.name limit 1) as found\
+        """;
+
+    /**
+     * The subqueries check the version, and lock the row or skip it. The conflict clause then updates the locked rows,
+     * but not a row that another instance has inserted concurrently. A join would be shorter, but its cached plan may scan
+     * a table that was small at first.
+     */
+    private static final String POSTGRES_WRITE = """
+        insert into %1$s as lock_row (name, version, queue, written)
+        select batch.name, batch.version, batch.queue, %2$s
+        from unnest(?::text[], ?::bigint[], ?::bigint[], ?::text[]) as batch(name, expected, version, queue)
+        where case when batch.expected = 0
+            then (select version from %1$s where name = batch.name) is null
+            else (select version from %1$s where name = batch.name and version = batch.expected for update skip locked) is not null
+        end
+        on conflict (name) do update set version = excluded.version, queue = excluded.queue, written = excluded.written
+        where lock_row.version = any (?::bigint[])
+        returning version, written\
+        """;
+
+    /** Without the hints, MariaDB scans small tables in full, and then waits for rows that it does not need. */
+    private static final String MYSQL_UPDATE = """
+        update (
+            select old.name, new.version, new.queue
+            from (%3$s) as new
+            straight_join %1$s as old force index (primary) on old.name = new.name and old.version = new.expected
+            limit %4$s for update skip locked
+        ) as unlocked
+        straight_join %1$s as lock_row force index (primary) on lock_row.name = unlocked.name
+        set lock_row.version = unlocked.version, lock_row.queue = unlocked.queue, lock_row.written = %2$s\
+        """;
+
+    /** A row that is skipped would look absent, and the insert would wait for it. So a locked row fails the statement. */
+    private static final String MYSQL_INSERT = """
+        insert into %1$s (name, version, queue, written)
+        select new.name, new.version, new.queue, %2$s
+        from (%3$s) as new
+        left join %1$s as old force index (primary) on old.name = new.name
+        where old.name is null
+        limit %4$s for update nowait\
+        """;
+
+    private static final String MYSQL_ROW =
+            "select ? as name, cast(? as signed) as expected, cast(? as signed) as version, ? as queue";
+
+    private final LockTable table;
+    private final SqlDialect dialect;
+    private final String prefix;
+
+    /** @param prefix what precedes a lock's name in its row */
+    BatchStatements(LockTable table, String prefix) {
+        this.table = table;
+        this.dialect = table.dialect();
+        this.prefix = prefix;
+    }
+
+    /** Rows are matched by position, because the table's collation decides which names are equal. */
+    List<Stored> read(List<String> names) throws SQLException {
+        if (dialect == SqlDialect.POSTGRESQL) {
+            PreparedStatement read = table.prepare(POSTGRES_READ);
+            read.setArray(1, array("text", names, name -> prefix + name));
+            return byPosition(read, names.size());
+        }
+        String sql = IntStream.range(0, names.size())
+                .mapToObj(i -> "select version, queue, written, %s, %s from %s where name = ?"
+                        .formatted(dialect.clock, i, table.name()))
+                .collect(Collectors.joining(" union all "));
+        try (PreparedStatement read = table.connection().prepareStatement(sql)) {
+            for (int i = 0; i < names.size(); i++) {
+                read.setString(i + 1, prefix + names.get(i));
+            }
+            return byPosition(read, names.size());
+        }
+    }
+
+    private static List<Stored> byPosition(PreparedStatement read, int count) throws SQLException {
+        List<Stored> records = new ArrayList<>(Collections.nCopies(count, NO_ROW));
+        try (ResultSet rows = read.executeQuery()) {
+            while (rows.next()) {
+                records.set(rows.getInt(5), LockTable.stored(rows));
+            }
+        }
+        return records;
+    }
+
+    List<WriteResult> write(List<Write> writes) throws SQLException {
+        return switch (dialect) {
+            case POSTGRESQL -> upsert(writes);
+            case MARIADB, MYSQL -> updateAndInsert(writes);
+            case H2 -> oneByOne(writes); // its commits do not wait for the disk
+        };
+    }
+
+    private List<WriteResult> oneByOne(List<Write> writes) throws SQLException {
+        List<WriteResult> results = new ArrayList<>();
+        for (Write write : writes) {
+            results.add(WriteResult.of(table.write(prefix, write)));
+        }
+        return results;
+    }
+
+    private List<WriteResult> upsert(List<Write> writes) throws SQLException {
+        PreparedStatement upsert = table.prepare(POSTGRES_WRITE, dialect.writtenClock());
+        Array expected = array("bigint", writes, Write::expected);
+        upsert.setArray(1, array("text", writes, write -> prefix + write.name()));
+        upsert.setArray(2, expected);
+        upsert.setArray(3, array("bigint", writes, Write::version));
+        upsert.setArray(4, array("text", writes, Write::queue));
+        upsert.setArray(5, expected);
+        Map<Long, WriteResult> written = new HashMap<>();
+        try (ResultSet rows = table.commit(upsert, upsert::executeQuery)) {
+            while (rows.next()) {
+                written.put(rows.getLong(1), WriteResult.written(rows.getLong(2)));
+            }
+        } catch (SQLException e) {
+            if (SqlFailures.isLocked(e)) {
+                return all(writes, Status.SKIPPED); // an insert waited for an uncommitted row of the same name
+            }
+            throw e;
+        }
+        return writes.stream()
+                .map(write -> written.getOrDefault(write.version(), WriteResult.of(Status.REFUSED)))
+                .toList();
+    }
+
+    private <T> Array array(String type, List<T> items, Function<T, Object> element) throws SQLException {
+        return table.connection()
+                .createArrayOf(type, items.stream().map(element).toArray());
+    }
+
+    /** MariaDB and MySQL have no statement that both inserts rows and skips locked ones. */
+    private List<WriteResult> updateAndInsert(List<Write> writes) throws SQLException {
+        Map<Boolean, List<Write>> byNovelty =
+                writes.stream().collect(Collectors.partitioningBy(write -> write.expected() == 0));
+        Iterator<WriteResult> updated = writeRows(MYSQL_UPDATE, byNovelty.getOrDefault(false, List.of()))
+                .iterator();
+        Iterator<WriteResult> inserted =
+                writeRows(MYSQL_INSERT, byNovelty.getOrDefault(true, List.of())).iterator();
+        return writes.stream()
+                .map(write -> (write.expected() == 0 ? inserted : updated).next())
+                .toList();
+    }
+
+    /**
+     * The server reports only a count and the time. The rows are read if only some were written, or if a trigger on the
+     * table has suppressed the time.
+     */
+    private List<WriteResult> writeRows(String template, List<Write> writes) throws SQLException {
+        if (writes.isEmpty()) {
+            return List.of();
+        }
+        String rows = String.join(" union all ", Collections.nCopies(writes.size(), MYSQL_ROW));
+        String sql = template.formatted(table.name(), dialect.writtenClock(), rows, String.valueOf(writes.size()));
+        int count;
+        try (PreparedStatement statement = dialect.prepareWrite(table.connection(), sql)) {
+            int column = 0;
+            for (Write write : writes) {
+                statement.setString(++column, prefix + write.name());
+                statement.setLong(++column, write.expected());
+                statement.setLong(++column, write.version());
+                statement.setString(++column, write.queue());
+            }
+            count = table.commit(statement, statement::executeUpdate);
+            OptionalLong time = count == writes.size() ? LockTable.time(statement) : OptionalLong.empty();
+            if (time.isPresent()) {
+                return Collections.nCopies(count, WriteResult.of(time));
+            }
+        } catch (SQLException e) {
+            // Not thrown, because a retry would repeat the other statement too, which may have been committed.
+            if (SqlFailures.isLocked(e) || SqlFailures.isDuplicate(e) || SqlFailures.isRolledBack(e)) {
+                return all(writes, Status.SKIPPED);
+            }
+            throw e;
+        }
+        return count == 0
+                ? all(writes, Status.REFUSED)
+                : WriteResult.fromCount(
+                        writes, count, read(writes.stream().map(Write::name).toList()));
+    }
+
+    private static List<WriteResult> all(List<Write> writes, Status status) {
+        return Collections.nCopies(writes.size(), WriteResult.of(status));
+    }
+}

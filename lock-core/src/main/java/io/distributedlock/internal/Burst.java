@@ -1,0 +1,46 @@
+package io.distributedlock.internal;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Marks the requests that one call sends for several locks. A backend that batches requests starts only when it has all
+ * of them; otherwise the first would get a statement of its own.
+ */
+public final class Burst {
+
+    private static final ThreadLocal<List<Runnable>> DEFERRED = new ThreadLocal<>();
+
+    private Burst() {}
+
+    /** Runs code that sends requests. It must not wait for their replies. */
+    public static void send(Runnable requests) {
+        if (isOpen()) {
+            requests.run();
+            return;
+        }
+        List<Runnable> deferred = new ArrayList<>();
+        DEFERRED.set(deferred);
+        try {
+            requests.run();
+        } finally {
+            DEFERRED.remove();
+            deferred.forEach(Runnable::run);
+        }
+    }
+
+    /** Whether this thread is inside {@link #send}. */
+    public static boolean isOpen() {
+        return DEFERRED.get() != null;
+    }
+
+    /** Runs a task at the end of this thread's burst, or now if there is none. */
+    public static void afterwards(Runnable task) {
+        List<Runnable> deferred = DEFERRED.get();
+        if (deferred == null) {
+            task.run();
+        } else {
+            deferred.add(task);
+        }
+    }
+}

@@ -1,0 +1,186 @@
+package io.distributedlock.spi.queue;
+
+import io.distributedlock.spi.queue.QueueChange.PendingStep;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The steps that wait in one stripe, and the order in which they form batches. Renewals go first, because leases depend
+ * on them. Single requests and those of calls with several locks take turns, so that a large call delays neither.
+ */
+final class PendingChanges {
+
+    /** The maximum number of locks in a batch. */
+    static final int BATCH_SIZE = 200;
+
+    private static final int MAX_SUSPECTS = 10_000;
+
+    /** The waiting steps of one lock. */
+    static final class Entry {
+
+        private final String name;
+        private final List<PendingStep<?>> steps = new ArrayList<>(1);
+        private boolean taken;
+
+        private Entry(String name) {
+            this.name = name;
+        }
+    }
+
+    /** Changes that run together. */
+    record Batch(List<QueueChange> changes, boolean renews) {}
+
+    private final QueueBackend backend;
+    private final Map<String, Entry> entries = new HashMap<>();
+    private final Deque<List<String>> renewals = new ArrayDeque<>();
+
+    /** The entries that are due, in order of arrival. Others wait for their renewal's batch, or for a retry. */
+    private final Set<Entry> singles = new LinkedHashSet<>();
+
+    private final Set<Entry> grouped = new LinkedHashSet<>();
+    private boolean singlesGoFirst;
+
+    /** Locks of a failed batch. Each runs alone until it has succeeded, so that one bad record fails only one batch. */
+    private final Set<String> suspects = new LinkedHashSet<>();
+
+    /** How many changes of each lock have been taken and not finished. */
+    private final Map<String, Integer> running = new HashMap<>();
+
+    PendingChanges(QueueBackend backend) {
+        this.backend = backend;
+    }
+
+    /** Adds a step that is due now. */
+    synchronized Entry add(String name, PendingStep<?> step, boolean ofGroup) {
+        Entry entry = entries.computeIfAbsent(name, Entry::new);
+        entry.steps.add(step);
+        (ofGroup ? grouped : singles).add(entry);
+        return entry;
+    }
+
+    /** Adds a step for the next {@link #renew} of its lock. */
+    synchronized void addRenewal(String name, PendingStep<?> step) {
+        entries.computeIfAbsent(name, Entry::new).steps.add(step);
+    }
+
+    synchronized void renew(List<String> names) {
+        renewals.add(names);
+    }
+
+    /** Puts steps back, ahead of those that have arrived since. They run at the latest after {@link #makeDue}. */
+    synchronized Entry putBack(String name, List<PendingStep<?>> steps) {
+        Entry entry = entries.computeIfAbsent(name, Entry::new);
+        entry.steps.addAll(0, steps);
+        return entry;
+    }
+
+    synchronized void makeDue(Entry entry) {
+        if (!entry.taken) {
+            singles.add(entry);
+        }
+    }
+
+    synchronized void suspect(String name) {
+        if (suspects.add(name) && suspects.size() > MAX_SUSPECTS) {
+            suspects.remove(suspects.iterator().next());
+        }
+    }
+
+    synchronized void finished(QueueChange change) {
+        running.computeIfPresent(change.name, (name, count) -> count == 1 ? null : count - 1);
+        if (change.isDone()) {
+            suspects.remove(change.name);
+        }
+    }
+
+    /** Whether a step of this lock waits for its turn, or is running. */
+    synchronized boolean isBusyWith(String name) {
+        Entry entry = entries.get(name);
+        return running.containsKey(name) || (entry != null && (singles.contains(entry) || grouped.contains(entry)));
+    }
+
+    /**
+     * Takes the next batch.
+     *
+     * @param until the due entry that the caller has to get taken; {@code null} to take only renewals
+     * @return {@code null} if no renewal is left, and that entry has been taken
+     */
+    synchronized @Nullable Batch next(@Nullable Entry until) {
+        if (!renewals.isEmpty()) {
+            return new Batch(takeRenewals(), true);
+        }
+        if (until == null || until.taken) {
+            return null;
+        }
+        singlesGoFirst = grouped.isEmpty() || (!singles.isEmpty() && !singlesGoFirst);
+        Entry first = (singlesGoFirst ? singles : grouped).iterator().next();
+        Set<Entry> batch = new LinkedHashSet<>(List.of(first));
+        if (backend.supportsBatches() && canJoin(first)) {
+            fill(batch, singlesGoFirst ? singles : grouped);
+            fill(batch, singlesGoFirst ? grouped : singles);
+        }
+        return new Batch(batch.stream().map(this::take).toList(), false);
+    }
+
+    private void fill(Set<Entry> batch, Set<Entry> due) {
+        for (Iterator<Entry> all = due.iterator(); all.hasNext() && batch.size() < BATCH_SIZE; ) {
+            Entry entry = all.next();
+            if (canJoin(entry)) {
+                batch.add(entry);
+            }
+        }
+    }
+
+    private boolean canJoin(Entry entry) {
+        return !suspects.contains(entry.name) && canShareAWrite(entry);
+    }
+
+    /** Without support for batches, a backend may report a successful write of a renewal's batch as refused. */
+    private boolean canShareAWrite(Entry entry) {
+        return entry.steps.stream()
+                .allMatch(backend.supportsBatches() ? PendingStep::canRepeat : PendingStep::isIdempotent);
+    }
+
+    private List<QueueChange> takeRenewals() {
+        List<String> names = renewals.remove();
+        List<QueueChange> changes = new ArrayList<>();
+        for (String name : names) {
+            Entry entry = entries.get(name);
+            if (entry != null && (names.size() == 1 || canShareAWrite(entry))) {
+                changes.add(take(entry));
+            } else if (entry != null) {
+                renewals.addFirst(List.of(name));
+            }
+        }
+        return changes;
+    }
+
+    private QueueChange take(Entry entry) {
+        entry.taken = true;
+        entries.remove(entry.name);
+        singles.remove(entry);
+        grouped.remove(entry);
+        running.merge(entry.name, 1, Integer::sum);
+        return new QueueChange(backend, entry.name, entry.steps);
+    }
+
+    /** Takes all renewals and this entry, which can no longer run. */
+    synchronized List<QueueChange> abandon(@Nullable Entry entry) {
+        List<QueueChange> changes = new ArrayList<>();
+        while (!renewals.isEmpty()) {
+            changes.addAll(takeRenewals());
+        }
+        if (entry != null && !entry.taken) {
+            changes.add(take(entry));
+        }
+        return changes;
+    }
+}
