@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A real database for the tests of a class. */
-abstract class DatabaseServerExtension extends ServerExtension {
+public abstract class DatabaseServerExtension extends ServerExtension {
 
     private final String product;
     private @Nullable String url;

@@ -5,7 +5,9 @@ import static io.distributedlock.benchmarks.adapter.Adapter.Trait.OURS;
 import static io.distributedlock.benchmarks.adapter.Adapter.Trait.TOKENS;
 import static io.distributedlock.benchmarks.adapter.Adapter.Trait.WAITS;
 import static io.distributedlock.benchmarks.adapter.Store.ETCD;
+import static io.distributedlock.benchmarks.adapter.Store.MARIADB;
 import static io.distributedlock.benchmarks.adapter.Store.MONGODB;
+import static io.distributedlock.benchmarks.adapter.Store.MYSQL;
 import static io.distributedlock.benchmarks.adapter.Store.POSTGRESQL;
 import static io.distributedlock.benchmarks.adapter.Store.REDIS;
 import static io.distributedlock.benchmarks.adapter.Store.ZOOKEEPER;
@@ -63,9 +65,29 @@ public final class Adapters {
                     "ours-postgresql",
                     POSTGRESQL,
                     Set.of(OURS, TOKENS, WAITS),
-                    address -> Ours.onPostgres(address, UnaryOperator.identity())),
+                    address -> Ours.onDatabase(Postgres.unpooled(address))),
             new Adapter("integration-postgresql", POSTGRESQL, Set.of(WAITS), IntegrationJdbcLocks::new),
-            new Adapter("shedlock-postgresql", POSTGRESQL, Set.of(), ShedLocks::onPostgres),
+            new Adapter(
+                    "shedlock-postgresql",
+                    POSTGRESQL,
+                    Set.of(),
+                    address -> ShedLocks.onDatabase(Postgres.pool(address))),
+            new Adapter(
+                    "ours-mariadb",
+                    MARIADB,
+                    Set.of(OURS, TOKENS, WAITS),
+                    address -> Ours.onDatabase(MySql.MARIADB.unpooled(address))),
+            new Adapter(
+                    "shedlock-mariadb",
+                    MARIADB,
+                    Set.of(),
+                    address -> ShedLocks.onDatabase(MySql.MARIADB.pool(address))),
+            new Adapter(
+                    "ours-mysql",
+                    MYSQL,
+                    Set.of(OURS, TOKENS, WAITS),
+                    address -> Ours.onDatabase(MySql.MYSQL.unpooled(address))),
+            new Adapter("shedlock-mysql", MYSQL, Set.of(), address -> ShedLocks.onDatabase(MySql.MYSQL.pool(address))),
             new Adapter("baseline-mongodb", MONGODB, Set.of(BASELINE), MongoBaseline::new),
             new Adapter("ours-mongodb", MONGODB, Set.of(OURS, TOKENS, WAITS), Ours::onMongoDb),
             new Adapter("shedlock-mongodb", MONGODB, Set.of(), ShedLocks::onMongoDb));

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** etcd's lock service. Each thread has a separate lease, because etcd treats claims with the same lease as one. */
@@ -38,6 +39,11 @@ final class JetcdLocks implements LockClient {
 
     @Override
     public Mutex mutex(String name) {
+        return mutexesOfOneThread().apply(name);
+    }
+
+    @Override
+    public Function<String, Mutex> mutexesOfOneThread() {
         long lease;
         try {
             lease = client.getLeaseClient()
@@ -49,7 +55,10 @@ final class JetcdLocks implements LockClient {
         }
         Renewals renewals = new Renewals();
         client.getLeaseClient().keepAlive(lease, renewals);
-        ByteSequence key = bytes(name);
+        return name -> mutex(bytes(name), lease, renewals);
+    }
+
+    private Mutex mutex(ByteSequence key, long lease, Renewals renewals) {
         return new Mutex() {
             private @Nullable ByteSequence taken;
 

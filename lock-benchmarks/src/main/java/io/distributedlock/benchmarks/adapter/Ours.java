@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /** This library's engine on one of its backends. */
@@ -66,8 +67,8 @@ final class Ours implements LockKinds {
                 new EtcdLockBackend(JetcdLocks.connect(address), "/locks", NAMESPACE, Duration.ofSeconds(15)), options);
     }
 
-    static Ours onPostgres(String address, UnaryOperator<LockEngineBuilder> options) {
-        return new Ours(new JdbcLockBackend(Postgres.unpooled(address), NAMESPACE, "distributed_lock"), options);
+    static Ours onDatabase(DataSource database) {
+        return new Ours(new JdbcLockBackend(database, NAMESPACE, "distributed_lock"), UnaryOperator.identity());
     }
 
     static Ours onMongoDb(String address) {

@@ -30,8 +30,7 @@ final class ShedLocks implements LockClient {
         return new ShedLocks(new RedisLockProvider(connections, "bench"), connections::destroy);
     }
 
-    static ShedLocks onPostgres(String address) {
-        HikariDataSource pool = Postgres.pool(address);
+    static ShedLocks onDatabase(HikariDataSource pool) {
         return new ShedLocks(new JdbcTemplateLockProvider(pool), pool::close);
     }
 

@@ -6,5 +6,7 @@ public enum Store {
     ZOOKEEPER,
     ETCD,
     POSTGRESQL,
+    MARIADB,
+    MYSQL,
     MONGODB
 }

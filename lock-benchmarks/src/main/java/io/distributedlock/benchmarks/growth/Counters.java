@@ -23,6 +23,7 @@ interface Counters {
             case ZOOKEEPER -> new ZooKeeperCounters(address);
             case ETCD -> new EtcdCounters(address);
             case POSTGRESQL -> new PostgresCounters(address);
+            case MARIADB, MYSQL -> throw new IllegalArgumentException("No server counters for " + store);
             case MONGODB -> new MongoCounters(address);
         };
     }

@@ -34,7 +34,10 @@ record GrowthOptions(List<Store> stores, List<Part> parts, Map<Part, List<Intege
         }
         String seconds = properties.getProperty(PREFIX + "names-seconds", "").strip();
         return new GrowthOptions(
-                chosen(properties, PREFIX + "stores", List.of(Store.values())),
+                chosen(
+                        properties,
+                        PREFIX + "stores",
+                        List.of(Store.REDIS, Store.ZOOKEEPER, Store.ETCD, Store.POSTGRESQL, Store.MONGODB)),
                 chosen(properties, PREFIX + "parts", List.of(Part.values())),
                 sizes,
                 seconds.isEmpty() ? NAMES_SECONDS : positive(PREFIX + "names-seconds", seconds));

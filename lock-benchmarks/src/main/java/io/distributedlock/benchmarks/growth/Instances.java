@@ -53,6 +53,7 @@ final class Instances {
                         clients.get(number % ETCD_CLIENTS), "/locks", NAMESPACE, Duration.ofSeconds(15));
             }
             case POSTGRESQL -> number -> new JdbcLockBackend(Postgres.unpooled(address), NAMESPACE, "distributed_lock");
+            case MARIADB, MYSQL -> throw new IllegalArgumentException("Growth is not measured on " + store);
             case MONGODB -> {
                 MongoClient client = MongoClients.create(
                         "mongodb://" + address + "/?directConnection=true&w=majority&maxPoolSize=0");

@@ -45,6 +45,8 @@ record Line(String load, String requests, String bytes, String result, long viol
             case ZOOKEEPER -> "ZooKeeper";
             case ETCD -> "etcd";
             case POSTGRESQL -> "PostgreSQL";
+            case MARIADB -> "MariaDB";
+            case MYSQL -> "MySQL";
             case MONGODB -> "MongoDB";
         };
         String caught = violations == 0 ? "" : "; **" + violations + " violations**";

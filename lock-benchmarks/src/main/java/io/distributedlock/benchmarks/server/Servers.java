@@ -1,11 +1,16 @@
 package io.distributedlock.benchmarks.server;
 
+import io.distributedlock.benchmarks.adapter.MySql;
 import io.distributedlock.benchmarks.adapter.Store;
 import io.distributedlock.testserver.ChildJvm;
+import io.distributedlock.testserver.DatabaseServerExtension;
 import io.distributedlock.testserver.EtcdServerExtension;
+import io.distributedlock.testserver.MariaDbServerExtension;
 import io.distributedlock.testserver.MongoDbServerExtension;
+import io.distributedlock.testserver.MySqlServerExtension;
 import io.distributedlock.testserver.RedisServerExtension;
 import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -89,6 +94,12 @@ public final class Servers implements AutoCloseable {
                 versions.add("PostgreSQL " + postgres.version());
                 return postgres.address();
             }
+            case MARIADB -> {
+                return startDatabase(MariaDbServerExtension.own(), MySql.MARIADB);
+            }
+            case MYSQL -> {
+                return startDatabase(MySqlServerExtension.own(), MySql.MYSQL);
+            }
             case MONGODB -> {
                 MongoDbServerExtension mongoDb = MongoDbServerExtension.replicaSet(1);
                 running.push(mongoDb);
@@ -101,6 +112,15 @@ public final class Servers implements AutoCloseable {
                 return startJvm(ZooKeeperMain.class);
             }
         }
+    }
+
+    private String startDatabase(DatabaseServerExtension server, MySql database) throws IOException {
+        running.push(server);
+        server.open();
+        versions.add(server.flavour());
+        String address = URI.create(server.url().substring("jdbc:".length())).getAuthority();
+        database.createTables(address);
+        return address;
     }
 
     private String throughNetwork(String address) throws IOException {

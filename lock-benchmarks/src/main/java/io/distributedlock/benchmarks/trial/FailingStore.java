@@ -18,7 +18,7 @@ interface FailingStore extends AutoCloseable {
             case ZOOKEEPER -> replicated ? new ZooKeeperEnsemble() : new FailingZooKeeper();
             case ETCD -> new FailingEtcd(replicated ? 3 : 1);
             case POSTGRESQL -> new FailingPostgres();
-            case MONGODB -> throw new IllegalArgumentException("There are no trials on MongoDB");
+            case MARIADB, MYSQL, MONGODB -> throw new IllegalArgumentException("There are no trials on " + store);
         };
     }
 
