@@ -3,11 +3,12 @@ package io.distributedlock.etcd;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.distributedlock.LockMode;
+import io.distributedlock.etcd.TransactionBatches.Reply;
+import io.distributedlock.etcd.TransactionBatches.Transaction;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.Place;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.kv.GetResponse;
-import io.etcd.jetcd.kv.TxnResponse;
 import io.etcd.jetcd.op.Cmp;
 import io.etcd.jetcd.op.CmpTarget;
 import io.etcd.jetcd.op.Op;
@@ -37,6 +38,7 @@ final class ClaimTransactions {
             byCreation(SortOrder.DESCEND).withLimit(WINDOW).build();
 
     private final EtcdConnection connection;
+    private final TransactionBatches batches;
     private final OwnKeys own;
 
     /** Deletions in flight, by lock. */
@@ -44,6 +46,7 @@ final class ClaimTransactions {
 
     ClaimTransactions(EtcdConnection connection, OwnKeys own) {
         this.connection = connection;
+        this.batches = new TransactionBatches(connection);
         this.own = own;
     }
 
@@ -97,22 +100,15 @@ final class ClaimTransactions {
         claim.forgetRevision();
         Op queue = Op.get(bytes(claim.lock), QUEUE);
         boolean exclusive = isExclusive(claim.claim);
-        return connection
-                .send(client -> client.getKVClient()
-                        .txn()
-                        .If(new Cmp(bytes(claim.key), Cmp.Op.EQUAL, CmpTarget.createRevision(0)))
-                        .Then(
-                                put(claim, ClaimKey.value(claim.claim)),
-                                exclusive ? Op.get(bytes(claim.lock), LAST) : queue)
-                        .Else(queue)
-                        .commit())
-                .thenApply(reply -> exclusive && reply.isSucceeded() ? endOfQueue(reply) : queueOf(reply));
+        List<Op> write =
+                List.of(put(claim, ClaimKey.value(claim.claim)), exclusive ? Op.get(bytes(claim.lock), LAST) : queue);
+        return batches.commit(new Transaction(claim.lock, claim.lease, createdIn(claim.key, 0), write, List.of(queue)))
+                .thenApply(reply -> exclusive && reply.succeeded() ? endOfQueue(reply) : queueOf(reply));
     }
 
-    private static QueueSnapshot endOfQueue(TxnResponse reply) {
-        GetResponse last = reply.getGetResponses().get(0);
-        return QueueSnapshot.ofNewestFirst(
-                last, reply.getHeader().getRevision(), last.getKvs().size() >= WINDOW);
+    private static QueueSnapshot endOfQueue(Reply reply) {
+        GetResponse last = reply.reads().get(0);
+        return QueueSnapshot.ofNewestFirst(last, reply.revision(), last.getKvs().size() >= WINDOW);
     }
 
     /** Deletes a claim of this instance. Returns whether it existed and held the lock. */
@@ -156,13 +152,10 @@ final class ClaimTransactions {
      * key.
      */
     private CompletableFuture<Boolean> delete(String key, long created) {
-        return connection
-                .send(client -> client.getKVClient()
-                        .txn()
-                        .If(createdIn(key, created))
-                        .Then(Op.delete(bytes(key), DeleteOption.DEFAULT))
-                        .commit())
-                .thenApply(TxnResponse::isSucceeded);
+        String lock = key.substring(0, key.lastIndexOf('/') + 1);
+        List<Op> delete = List.of(Op.delete(bytes(key), DeleteOption.DEFAULT));
+        return batches.commit(new Transaction(lock, 0, createdIn(key, created), delete, List.of()))
+                .thenApply(Reply::succeeded);
     }
 
     /** Completes when earlier deletions of this lock's claims have ended: requests of one client may overtake each other. */
@@ -181,13 +174,10 @@ final class ClaimTransactions {
     }
 
     private CompletableFuture<Boolean> change(OwnKey claim, long created, Op change) {
-        return connection
-                .send(client -> client.getKVClient()
-                        .txn()
-                        .If(createdIn(claim.key, created))
-                        .Then(Op.get(bytes(claim.lock), deciding(claim.claim)), change)
-                        .commit())
-                .thenApply(reply -> reply.isSucceeded() && queueOf(reply).isHeldBy(claim.key));
+        List<Op> then = List.of(Op.get(bytes(claim.lock), deciding(claim.claim)), change);
+        long lease = change instanceof Op.PutOp ? claim.lease : 0;
+        return batches.commit(new Transaction(claim.lock, lease, createdIn(claim.key, created), then, List.of()))
+                .thenApply(reply -> reply.succeeded() && queueOf(reply).isHeldBy(claim.key));
     }
 
     private static Cmp createdIn(String key, long revision) {
@@ -206,9 +196,8 @@ final class ClaimTransactions {
                         .collect(Collectors.toMap(ClaimKey::key, Function.identity())));
     }
 
-    private static QueueSnapshot queueOf(TxnResponse reply) {
-        return QueueSnapshot.of(
-                reply.getGetResponses().get(0), reply.getHeader().getRevision());
+    private static QueueSnapshot queueOf(Reply reply) {
+        return QueueSnapshot.of(reply.reads().get(0), reply.revision());
     }
 
     private static Op put(OwnKey claim, ByteSequence value) {

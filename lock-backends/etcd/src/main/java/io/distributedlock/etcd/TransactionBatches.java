@@ -1,0 +1,143 @@
+package io.distributedlock.etcd;
+
+import io.etcd.jetcd.kv.GetResponse;
+import io.etcd.jetcd.kv.TxnResponse;
+import io.etcd.jetcd.op.Cmp;
+import io.etcd.jetcd.op.Op;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends transactions immediately while few are in flight. Further ones wait, and are then nested in one request, which
+ * saves the client's cost per request (ADR 0040). Each keeps its own condition.
+ */
+final class TransactionBatches {
+
+    private static final int MAX_IN_FLIGHT = 4;
+
+    /** Well below etcd's default limit of 128 operations in a transaction. */
+    private static final int BATCH_SIZE = 32;
+
+    /**
+     * A conditional change of one lock.
+     *
+     * @param lease the etcd lease of the key that it writes; 0 for a deletion
+     */
+    record Transaction(String lock, long lease, Cmp condition, List<Op> then, List<Op> otherwise) {}
+
+    /** @param revision the store's revision after the request */
+    record Reply(boolean succeeded, List<GetResponse> reads, long revision) {}
+
+    private record Pending(Transaction transaction, CompletableFuture<Reply> reply) {}
+
+    private final EtcdConnection connection;
+    private final Deque<Pending> waiting = new ArrayDeque<>();
+    private int inFlight;
+
+    TransactionBatches(EtcdConnection connection) {
+        this.connection = connection;
+    }
+
+    /** Completes exceptionally with an {@link EtcdFailure}. */
+    CompletableFuture<Reply> commit(Transaction transaction) {
+        Pending pending = new Pending(transaction, new CompletableFuture<>());
+        synchronized (this) {
+            waiting.add(pending);
+        }
+        sendWaiting();
+        return pending.reply();
+    }
+
+    private void sendWaiting() {
+        for (List<Pending> batch = take(); !batch.isEmpty(); batch = take()) {
+            List<Pending> sent = batch;
+            send(sent).whenComplete((replies, failure) -> ended(sent, replies, failure));
+        }
+    }
+
+    /**
+     * The keys of one request get the same revision, which orders a lock's claims, so each lock occurs once. An expired lease
+     * or a full disk fails a whole request, so a batch has one lease, or only deletions.
+     */
+    private synchronized List<Pending> take() {
+        if (waiting.isEmpty() || inFlight == MAX_IN_FLIGHT) {
+            return List.of();
+        }
+        inFlight++;
+        long lease = waiting.element().transaction().lease();
+        Set<String> locks = new HashSet<>();
+        List<Pending> batch = new ArrayList<>();
+        for (var all = waiting.iterator(); all.hasNext() && batch.size() < BATCH_SIZE; ) {
+            Pending next = all.next();
+            if (locks.add(next.transaction().lock()) && next.transaction().lease() == lease) {
+                batch.add(next);
+                all.remove();
+            }
+        }
+        return batch;
+    }
+
+    private CompletableFuture<List<Reply>> send(List<Pending> batch) {
+        if (batch.size() == 1) {
+            Transaction only = batch.get(0).transaction();
+            return connection
+                    .send(client -> client.getKVClient()
+                            .txn()
+                            .If(only.condition())
+                            .Then(array(only.then()))
+                            .Else(array(only.otherwise()))
+                            .commit())
+                    .thenApply(reply -> List.of(replyOf(reply, reply)));
+        }
+        Op[] nested = batch.stream()
+                .map(Pending::transaction)
+                .map(each -> Op.txn(new Cmp[] {each.condition()}, array(each.then()), array(each.otherwise())))
+                .toArray(Op[]::new);
+        return connection
+                .send(client -> client.getKVClient().txn().Then(nested).commit())
+                .thenApply(reply -> reply.getTxnResponses().stream()
+                        .map(each -> replyOf(each, reply))
+                        .toList());
+    }
+
+    private static Op[] array(List<Op> operations) {
+        return operations.toArray(Op[]::new);
+    }
+
+    private static Reply replyOf(TxnResponse transaction, TxnResponse request) {
+        return new Reply(
+                transaction.isSucceeded(),
+                transaction.getGetResponses(),
+                request.getHeader().getRevision());
+    }
+
+    private void ended(List<Pending> batch, List<Reply> replies, @Nullable Throwable failure) {
+        List<Pending> unsent = leave(failure);
+        sendWaiting();
+        if (failure == null) {
+            for (int i = 0; i < batch.size(); i++) {
+                batch.get(i).reply().complete(replies.get(i));
+            }
+        } else {
+            batch.forEach(pending -> pending.reply().completeExceptionally(failure));
+            unsent.forEach(pending -> pending.reply().completeExceptionally(failure));
+        }
+    }
+
+    /** Returns the waiting transactions that fail too, because each batch would otherwise wait for its own timeout. */
+    private synchronized List<Pending> leave(@Nullable Throwable failure) {
+        inFlight--;
+        if (failure == null || EtcdFailure.isLeaseGone(failure)) {
+            return List.of();
+        }
+        List<Pending> unsent = List.copyOf(waiting);
+        waiting.clear();
+        return unsent;
+    }
+}
