@@ -58,7 +58,7 @@ final class AsyncAcquisition<L extends Lease> {
         try {
             waiter = acquirer.enter(request, List.of(), since);
         } catch (RuntimeException e) {
-            acquirer.leave(1);
+            acquirer.leave(request, 1);
             throw e;
         }
         pending = waiter;
@@ -68,7 +68,7 @@ final class AsyncAcquisition<L extends Lease> {
         waiter.result()
                 .whenCompleteAsync(
                         (lease, failure) -> {
-                            acquirer.leave(1);
+                            acquirer.leave(request, 1);
                             if (lease == null) {
                                 refuse(request, since, Causes.unwrap(failure));
                             } else {

@@ -43,7 +43,10 @@ final class Failures {
         if (lock.holders().isEmpty()) {
             return "no holder at the moment, but other waiters came first";
         }
-        LockInfo.Holder holder = lock.holders().get(0);
+        return heldBy(lock.holders().get(0));
+    }
+
+    static String heldBy(LockInfo.Holder holder) {
         return "held by %s since %s with fencing token %d"
                 .formatted(
                         holder.info() == null ? "an unknown holder" : holder.info(),
@@ -52,17 +55,44 @@ final class Failures {
     }
 
     LockBackendException notAnswered(String name, String action, Duration waited) {
+        return notAnswered(name, action, waited, false);
+    }
+
+    LockBackendException notAnswered(String name, String action, Duration waited, boolean isOutage) {
         return new LockBackendException(
                 name,
                 "Could not %s lock '%s' in %s: no reply within %s"
                         .formatted(action, name, backend, Durations.approximately(waited)),
-                null);
+                null,
+                isOutage);
     }
 
     LockBackendException failed(String name, String action, Throwable failure) {
+        return failed(name, action, failure, false);
+    }
+
+    LockBackendException failed(String name, String action, Throwable failure, boolean isOutage) {
         Throwable cause = Causes.unwrap(failure);
         return new LockBackendException(
-                name, "Could not %s lock '%s' in %s: %s".formatted(action, name, backend, reasons.apply(cause)), cause);
+                name,
+                "Could not %s lock '%s' in %s: %s".formatted(action, name, backend, reasons.apply(cause)),
+                cause,
+                isOutage);
+    }
+
+    /** @param failure {@code null} if the store did not reply */
+    String reason(@Nullable Throwable failure) {
+        return failure == null ? "no reply" : reasons.apply(failure);
+    }
+
+    LockBackendException refusedInOutage(
+            String name, Duration duration, int limit, @Nullable Throwable cause, boolean isOutage) {
+        return new LockBackendException(
+                name,
+                "Could not acquire lock '%s' in %s: it has been failing for %s, and %d calls are already waiting for it (lock.limits.max-waiting-calls-in-outage): %s"
+                        .formatted(name, backend, Durations.approximately(duration), limit, reason(cause)),
+                cause,
+                isOutage);
     }
 
     LockDeadlockException deadlock(String name, String cycle) {
@@ -81,6 +111,14 @@ final class Failures {
         return new LockBackendException(
                 name,
                 "Could not acquire lock '%s': this instance has reached its limit of %d waiting calls. Check that the store replies, start fewer calls at a time, or raise lock.limits.max-waiting-calls (LockEngineBuilder.maxWaitingCalls)"
+                        .formatted(name, limit),
+                null);
+    }
+
+    static LockBackendException tooManyWaitingForOneLock(String name, int limit) {
+        return new LockBackendException(
+                name,
+                "Could not acquire lock '%s': this instance is close to its limit of %d waiting calls, and the rest is reserved for other locks. Start fewer calls for this lock at a time, or raise lock.limits.max-waiting-calls (LockEngineBuilder.maxWaitingCalls)"
                         .formatted(name, limit),
                 null);
     }

@@ -2,6 +2,7 @@ package io.distributedlock.engine;
 
 import io.distributedlock.Lease;
 import io.distributedlock.LockListener;
+import io.distributedlock.internal.lease.EngineDiagnostics;
 import io.distributedlock.internal.lease.EngineWiring;
 import java.time.Duration;
 import java.util.List;
@@ -21,10 +22,17 @@ final class Wiring extends EngineWiring {
     private final HeldLeases leases;
     private final Shutdown shutdown;
     private final Runnable restart;
+    private final EngineDiagnostics diagnostics;
     private final AtomicBoolean connected = new AtomicBoolean();
     private volatile Predicate<Lease> addedHook = lease -> false;
 
-    Wiring(LockEngineBuilder settings, Listeners listeners, HeldLeases leases, Shutdown shutdown, Runnable restart) {
+    Wiring(
+            LockEngineBuilder settings,
+            Listeners listeners,
+            HeldLeases leases,
+            Shutdown shutdown,
+            Runnable restart,
+            EngineDiagnostics diagnostics) {
         this.ownHook = settings.closeHook;
         this.ownListeners = List.copyOf(settings.listeners);
         this.ownTimeout = settings.shutdownTimeout;
@@ -32,6 +40,7 @@ final class Wiring extends EngineWiring {
         this.leases = leases;
         this.shutdown = shutdown;
         this.restart = restart;
+        this.diagnostics = diagnostics;
     }
 
     /** Whether a hook will release a closed lease later. */
@@ -81,5 +90,10 @@ final class Wiring extends EngineWiring {
     public void awaitHolders(Duration defaultTimeout, Duration elapsed) {
         Duration left = Objects.requireNonNullElse(ownTimeout, defaultTimeout).minus(elapsed);
         shutdown.awaitHolders(left.isNegative() ? Duration.ZERO : left);
+    }
+
+    @Override
+    public EngineDiagnostics diagnostics() {
+        return diagnostics;
     }
 }

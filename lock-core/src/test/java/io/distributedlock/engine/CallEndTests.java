@@ -29,6 +29,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool.ManagedBlocker;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -135,8 +136,12 @@ class CallEndTests extends EngineFixture {
     @EnumSource
     void rejectedByTheLimitOfWaitingCalls(Api api) {
         takenBy(other);
-        List<CompletableFuture<Lease>> waiting = Stream.generate(() -> locks.acquireAsync(order.waitTime(WAIT_TIME)))
-                .limit(MAX_WAITING_CALLS)
+        List<CompletableFuture<Lease>> waiting = IntStream.range(0, MAX_WAITING_CALLS)
+                .mapToObj(i -> LockRequest.of("taken:" + i).waitTime(WAIT_TIME))
+                .map(request -> {
+                    rivals.add(other.acquireAsync(request).join());
+                    return locks.acquireAsync(request);
+                })
                 .toList();
 
         new Call(api, WAIT_TIME).failsWith(LockBackendException.class);

@@ -29,6 +29,8 @@ final class SwitchableBackend implements LockBackend {
         UP,
         DOWN,
         UNRESPONSIVE,
+        /** The store replies with an error, as to a wrong password. */
+        REJECTING,
         /** The request arrives, but the reply is lost. */
         REPLIES_LOST
     }
@@ -64,12 +66,18 @@ final class SwitchableBackend implements LockBackend {
         return switch (line) {
             case UP -> request.get();
             case DOWN -> CompletableFuture.failedFuture(new IllegalStateException("Connection refused"));
+            case REJECTING -> CompletableFuture.failedFuture(new SecurityException("Wrong password"));
             case UNRESPONSIVE -> new CompletableFuture<>();
             case REPLIES_LOST ->
                 request.get()
                         .thenCompose(
                                 lost -> CompletableFuture.failedFuture(new IllegalStateException("Connection reset")));
         };
+    }
+
+    @Override
+    public boolean isOutage(Throwable failure) {
+        return failure instanceof IllegalStateException;
     }
 
     @Override

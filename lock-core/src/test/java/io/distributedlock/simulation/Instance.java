@@ -23,6 +23,7 @@ final class Instance {
     final SimulatedEngine engine;
     final SimulatedCandidate candidate;
     private final Simulation simulation;
+    private final Overload overload;
     private final List<Caller> callers = new ArrayList<>();
     private final Leadership leadership = new Leadership();
 
@@ -31,17 +32,19 @@ final class Instance {
         this.simulation = simulation;
         this.host = new Host(name, simulation);
         this.backend = simulation.store.connect(host);
-        LockEngineBuilder settings = LockEngine.builder(simulation.positions.observe(new WithoutHealthCheck(backend)))
+        this.overload = new Overload(new WithoutHealthCheck(backend), host, simulation);
+        LockEngineBuilder settings = LockEngine.builder(simulation.positions.observe(overload))
                 .instance(name)
                 .leaseTime(Duration.ofSeconds(dice.oneOf(3, 15)))
                 .lockDelay(simulation.scenario.lockDelay())
                 .localHandOffs((int) dice.oneOf(0, 2, 64))
                 .localHandOffTime(Duration.ofMillis(dice.oneOf(10, 500)));
-        this.engine = new SimulatedEngine(settings, host, host, host);
+        this.engine = new SimulatedEngine(overload.configure(settings), host, host, host);
         this.candidate = new SimulatedCandidate(engine.engine(), "role", leadership, host);
     }
 
     void start() {
+        overload.start(engine);
         for (int i = 0; i < simulation.scenario.callersPerInstance(); i++) {
             Caller caller = new Caller(this, simulation);
             callers.add(caller);

@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.distributedlock.LockBackendException;
+import io.distributedlock.LockRequest;
+import io.distributedlock.engine.LockEngine;
 import io.distributedlock.spi.LockBackend;
 import io.distributedlock.testserver.EtcdServerExtension;
 import io.etcd.jetcd.Auth;
@@ -67,6 +70,23 @@ class EtcdAccessTests {
                 .hasMessageContaining("lock.etcd.password");
         assertThatThrownBy(() -> check(client().user(bytes("shop")).password(bytes("secret")), "/others"))
                 .hasMessageContaining("etcdctl role grant-permission");
+    }
+
+    @Test
+    @DisplayName("is not in an outage when it refuses a password")
+    void wrongPasswordIsNoOutage() {
+        ClientBuilder client = client().user(bytes("shop")).password(bytes("guess"));
+        try (LockBackend backend = new EtcdLockBackend(client, "/locks", "shop", Duration.ofSeconds(15));
+                LockEngine locks = LockEngine.builder(backend)
+                        .shutdownTimeout(Duration.ZERO)
+                        .build()) {
+            assertThatThrownBy(() -> locks.tryAcquire(LockRequest.of("a")))
+                    .isInstanceOfSatisfying(
+                            LockBackendException.class,
+                            failure -> assertThat(failure.isOutage())
+                                    .as("%s", failure)
+                                    .isFalse());
+        }
     }
 
     private static <T> T get(CompletableFuture<T> reply) throws Exception {

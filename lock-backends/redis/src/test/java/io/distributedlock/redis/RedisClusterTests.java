@@ -4,6 +4,8 @@ import static io.distributedlock.redis.TestClaims.claim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.distributedlock.LockRequest;
+import io.distributedlock.engine.LockEngine;
 import io.distributedlock.redis.internal.connection.RedisAddress;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
@@ -155,6 +157,39 @@ class RedisClusterTests extends ClosingTests {
             }
         } finally {
             CLUSTER.resume(placeOf(redis.serverOf(names.get(0))));
+        }
+    }
+
+    @Test
+    void theOutageOfOneShardLimitsOnlyItsOwnCalls() {
+        List<String> names = names();
+        int silent = placeOf(redis.serverOf(names.get(0)));
+        try (LockEngine locks = LockEngine.builder(one)
+                .maxWaitingCallsInOutage(1)
+                .shutdownTimeout(Duration.ZERO)
+                .build()) {
+            LockRequest healthy = LockRequest.of(names.get(1)).waitTime(Duration.ofSeconds(1));
+            LockRequest failing = LockRequest.of(names.get(0)).waitTime(Duration.ofSeconds(1));
+            locks.acquire(healthy).close();
+            List<RedisCommands<String, String>> others =
+                    CLUSTER.uris().stream().map(uri -> at(RedisURI.create(uri))).toList();
+            others.forEach(node -> node.configSet("cluster-replica-no-failover", "yes"));
+            others.forEach(node -> node.configSet("cluster-require-full-coverage", "no"));
+            CLUSTER.pause(silent);
+            try {
+                await().atMost(FAILOVER).pollInterval(Duration.ofMillis(200)).until(() -> {
+                    locks.acquire(healthy).close();
+                    return locks.acquireAsync(failing)
+                            .handle((lease, failure) -> String.valueOf(failure))
+                            .getNow("")
+                            .contains("in-outage");
+                });
+
+                locks.acquire(healthy).close();
+            } finally {
+                CLUSTER.resume(silent);
+                others.forEach(node -> node.configSet("cluster-replica-no-failover", "no"));
+            }
         }
     }
 

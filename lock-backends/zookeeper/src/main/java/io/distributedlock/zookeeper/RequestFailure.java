@@ -3,6 +3,7 @@ package io.distributedlock.zookeeper;
 import io.distributedlock.spi.support.Causes;
 import java.io.IOException;
 import java.io.Serial;
+import java.util.Set;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 
@@ -11,6 +12,9 @@ final class RequestFailure extends IOException {
 
     @Serial
     private static final long serialVersionUID = 1;
+
+    private static final Set<Code> OUTAGES = Set.of(
+            Code.CONNECTIONLOSS, Code.OPERATIONTIMEOUT, Code.REQUESTTIMEOUT, Code.SESSIONEXPIRED, Code.NOTREADONLY);
 
     private final Code code;
 
@@ -22,6 +26,13 @@ final class RequestFailure extends IOException {
     /** Whether an ACL caused the failure, which only an administrator can fix. */
     static boolean isForbidden(Throwable failure) {
         return Causes.unwrap(failure) instanceof RequestFailure refusal && refusal.code == Code.NOAUTH;
+    }
+
+    /** Whether the ensemble is unreachable, silent or without a majority. */
+    static boolean isOutage(Throwable failure) {
+        return Causes.isNetworkFailure(failure)
+                || Causes.contain(
+                        failure, cause -> cause instanceof RequestFailure failed && OUTAGES.contains(failed.code));
     }
 
     private static String fix(Code code) {

@@ -62,4 +62,11 @@ public abstract class EngineWiring {
      * @param elapsed how long the shutdown has already waited for other engines
      */
     public abstract void awaitHolders(Duration defaultTimeout, Duration elapsed);
+
+    public abstract EngineDiagnostics diagnostics();
+
+    /** Returns the diagnostics of a manager; empty if it is not an engine. */
+    public static Optional<EngineDiagnostics> diagnosticsOf(LockManager manager) {
+        return of(manager).map(EngineWiring::diagnostics);
+    }
 }

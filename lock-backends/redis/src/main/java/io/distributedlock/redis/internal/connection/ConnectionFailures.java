@@ -1,6 +1,7 @@
 package io.distributedlock.redis.internal.connection;
 
 import io.distributedlock.spi.support.Causes;
+import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.RedisCommandTimeoutException;
 import io.lettuce.core.RedisConnectionException;
 import io.netty.channel.ConnectTimeoutException;
@@ -9,6 +10,20 @@ import io.netty.channel.ConnectTimeoutException;
 public final class ConnectionFailures {
 
     private ConnectionFailures() {}
+
+    /** Whether Redis is unreachable, silent or not ready. See {@code LockBackend#isOutage}. */
+    public static boolean isOutage(Throwable failure) {
+        if (Causes.contain(failure, RedisCommandExecutionException.class::isInstance)) {
+            ErrorReply reply = ErrorReply.of(Causes.root(failure));
+            return reply != null && reply.isOutage();
+        }
+        return Causes.isNetworkFailure(failure)
+                || (!Causes.isTlsRejection(failure)
+                        && Causes.contain(
+                                failure,
+                                cause -> cause instanceof RedisConnectionException
+                                        || cause instanceof RedisCommandTimeoutException));
+    }
 
     static boolean isTimeout(Throwable error) {
         Throwable root = Causes.root(error);

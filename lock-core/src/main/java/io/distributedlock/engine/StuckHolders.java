@@ -1,0 +1,129 @@
+package io.distributedlock.engine;
+
+import io.distributedlock.LockInfo;
+import io.distributedlock.internal.Durations;
+import io.distributedlock.spi.LockBackend;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Warns once for each grant when callers time out behind a holder that has had its lock for a long time. */
+final class StuckHolders {
+
+    private static final Logger log = LoggerFactory.getLogger("io.distributedlock");
+
+    /** One minute with the default lease time. */
+    private static final int LEASE_TIMES = 4;
+
+    /** A short lease says nothing about how long work may take. */
+    private static final Duration SHORTEST_HOLD = Duration.ofSeconds(5);
+
+    private static final int MAX_LOCKS = 1_000;
+
+    /** What the refused callers of one lock have seen. Times are those of the monotonic clock. */
+    private static final class Seen {
+        long lookedUp;
+        long token;
+        long tokenSince;
+        boolean warned;
+    }
+
+    private final Map<String, Seen> locks = new LinkedHashMap<>(16, 0.75f, true);
+    private final LockBackend backend;
+    private final JobsAndElections exempt;
+    private final EngineClock clock;
+
+    StuckHolders(LockBackend backend, JobsAndElections exempt, EngineClock clock) {
+        this.backend = backend;
+        this.exempt = exempt;
+        this.clock = clock;
+    }
+
+    /** @param lock {@code null} if the holder was not looked up, as for a caller that does not wait */
+    void refused(ResolvedRequest request, @Nullable LockInfo lock) {
+        if (exempt.contains(request.asked().template())) {
+            return;
+        }
+        if (lock != null) {
+            check(request, lock);
+        } else if (startLookup(request)) {
+            CompletableFuture.completedFuture(request.name())
+                    .thenCompose(backend::inspect)
+                    .thenAccept(found -> check(request, found));
+        }
+    }
+
+    private static Duration longestHold(ResolvedRequest request) {
+        Duration leases = request.leaseTime().multipliedBy(LEASE_TIMES);
+        return (leases.compareTo(SHORTEST_HOLD) < 0 ? SHORTEST_HOLD : leases).plus(request.minHoldTime());
+    }
+
+    /** Refusals must have gone on for a while before they are worth a request. */
+    private synchronized boolean startLookup(ResolvedRequest request) {
+        long now = clock.nanos();
+        Seen seen = seen(request.name(), now);
+        boolean due = now - seen.lookedUp >= longestHold(request).toNanos();
+        if (due) {
+            seen.lookedUp = now;
+        }
+        return due;
+    }
+
+    private Seen seen(String name, long now) {
+        Seen seen = locks.get(name);
+        if (seen == null) {
+            seen = new Seen();
+            seen.lookedUp = now;
+            locks.put(name, seen);
+            if (locks.size() > MAX_LOCKS) {
+                locks.remove(locks.keySet().iterator().next());
+            }
+        }
+        return seen;
+    }
+
+    private void check(ResolvedRequest request, LockInfo lock) {
+        LockInfo.Holder oldest = lock.holders().stream()
+                .min(Comparator.comparingLong(LockInfo.Holder::fencingToken))
+                .orElse(null);
+        Duration held = oldest == null ? null : startWarning(request, oldest);
+        if (oldest != null && held != null) {
+            log.warn(
+                    "Calls time out behind lock '{}', whose holder may be stuck: it has been {}, for at least {}. Check that thread, or"
+                            + " /actuator/locks/{name} on its instance. Set a maxHoldTime to end such holds",
+                    lock.name(),
+                    Failures.heldBy(oldest),
+                    Durations.approximately(held));
+        }
+    }
+
+    /**
+     * Some stores do not report when a lock was granted, so the time also counts from when its token was first seen.
+     *
+     * @return how long the lock has been held; {@code null} unless a warning is due
+     */
+    private synchronized @Nullable Duration startWarning(ResolvedRequest request, LockInfo.Holder holder) {
+        ClockReading now = clock.now();
+        Seen seen = seen(request.name(), now.nanos());
+        if (seen.token != holder.fencingToken()) {
+            seen.token = holder.fencingToken();
+            seen.tokenSince = now.nanos();
+            seen.warned = false;
+        }
+        Instant since = holder.since();
+        Duration held = since == null
+                ? Duration.ofNanos(now.nanos() - seen.tokenSince)
+                : Duration.between(since, Instant.ofEpochMilli(now.wallMillis()));
+        if (seen.warned || held.compareTo(longestHold(request)) < 0) {
+            return null;
+        }
+        seen.warned = true;
+        return held;
+    }
+}
