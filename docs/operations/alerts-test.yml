@@ -112,6 +112,42 @@ tests:
               description: The lock is heavily contended. More calls need it than it can serve one at a time.
               runbook: docs/operations/runbook.md#lockwaitslong
 
+  - name: standby instances wait for 5 s each
+    interval: 15s
+    input_series:
+      - series: lock_acquire_seconds_count{job="shop", lock_name="import", outcome="acquired"}
+        values: 0+1x100
+      - series: lock_acquire_seconds_sum{job="shop", lock_name="import", outcome="acquired"}
+        values: 0+5x100
+      - series: lock_standby_total{job="shop", instance="shop-2", lock_name="import"}
+        values: 0+1x100
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: LockWaitsLong
+
+  - name: a holder is stuck for 100 s, and another application has a long hold that nobody waits for
+    interval: 15s
+    input_series:
+      - series: lock_held_oldest_seconds{job="shop", instance="shop-1"}
+        values: 0x39 0+15x7 0x40
+      - series: lock_acquire_seconds_count{job="shop", instance="shop-2", lock_name="stock", outcome="contended"}
+        values: _x41 1+9x6 55x40
+      - series: lock_held_oldest_seconds{job="exports", instance="exports-1"}
+        values: 0+15x90
+    alert_rule_test:
+      - eval_time: 10m45s
+        alertname: LockHolderStuck
+      - eval_time: 11m30s
+        alertname: LockHolderStuck
+        exp_alerts:
+          - exp_labels: {severity: warning, job: shop, instance: shop-1}
+            exp_annotations:
+              summary: shop-1 has held a lock for over a minute, while calls are refused
+              description: The holder may be stuck. Its lock is renewed until it returns.
+              runbook: docs/operations/runbook.md#lockholderstuck
+      - eval_time: 13m
+        alertname: LockHolderStuck
+
   - name: the nightly job did not run
     interval: 15s
     input_series:

@@ -54,6 +54,7 @@ groups:
         expr: >-
           sum by (job, lock_name) (rate(lock_acquire_seconds_sum{outcome="acquired"}[5m]))
           / sum by (job, lock_name) (rate(lock_acquire_seconds_count{outcome="acquired"}[5m])) > 1
+          unless on (job, lock_name) lock_standby_total
         for: 10m
         labels:
           severity: warning
@@ -61,6 +62,18 @@ groups:
           summary: "Calls wait {{ $value | humanizeDuration }} for lock {{ $labels.lock_name }} on average"
           description: "The lock is heavily contended. More calls need it than it can serve one at a time."
           runbook: docs/operations/runbook.md#lockwaitslong
+
+      - alert: LockHolderStuck
+        expr: >-
+          lock_held_oldest_seconds > 60
+          and on (job) (increase(lock_acquire_seconds_count{outcome="contended"}[2m]) > 0
+          or (lock_acquire_seconds_count{outcome="contended"} unless lock_acquire_seconds_count{outcome="contended"} offset 2m) > 0)
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has held a lock for over a minute, while calls are refused"
+          description: "The holder may be stuck. Its lock is renewed until it returns."
+          runbook: docs/operations/runbook.md#lockholderstuck
 
       - alert: LockJobOverdue
         expr: max by (job, method) (lock_job_overdue) > 0

@@ -4,7 +4,11 @@ import io.distributedlock.engine.LockEngine;
 import io.distributedlock.fencing.Fence;
 import io.distributedlock.fencing.FencingToken;
 import io.distributedlock.fencing.StaleTokenException;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,6 +19,12 @@ public final class ForcedRelease {
     private static final Logger log = LoggerFactory.getLogger(ForcedRelease.class);
 
     private static final String HOLDER = "forced-release";
+    private static final String BLOCKED =
+            "A transaction that has entered it is still open, probably that of the former holder, and fenced calls fail until it ends. End its session in the database, or stop its instance";
+    private static final String FAILED = "The former holder is fenced off only once the next holder has entered";
+    private static final Set<String> LOCK_TIMEOUTS = Set.of(
+            "org.springframework.dao.QueryTimeoutException",
+            "org.springframework.dao.PessimisticLockingFailureException");
 
     private final Supplier<String> namespace;
     private final Supplier<@Nullable Fence> fence;
@@ -30,29 +40,40 @@ public final class ForcedRelease {
         this.fence = fence;
     }
 
-    /** @return a token greater than all tokens granted so far */
-    long run(LockEngine engine, String name) {
+    /**
+     * @param warnings receives why the former holder is not fenced off yet
+     * @return a token greater than all tokens granted so far
+     */
+    long run(LockEngine engine, String name, Consumer<String> warnings) {
         long token = engine.forceRelease(name);
         Fence marks = fence.get();
         if (marks != null) {
-            enter(marks, Fence.resourceOf(namespace.get(), name), new FencingToken(name, marks.epoch(), token, HOLDER));
+            enter(
+                    marks,
+                    Fence.resourceOf(namespace.get(), name),
+                    new FencingToken(name, marks.epoch(), token, HOLDER),
+                    warnings);
         }
         return token;
     }
 
     /** Never throws, because the lock has already been released. */
-    private static void enter(Fence marks, String resource, FencingToken token) {
+    private static void enter(Fence marks, String resource, FencingToken token, Consumer<String> warnings) {
         try {
             marks.enter(resource, token);
         } catch (StaleTokenException nextHolderHasEntered) {
             // The next holder's token already fences off the former holder.
         } catch (RuntimeException e) {
-            log.warn(
-                    "Could not enter the fence after force-releasing lock '{}' (resource '{}'). The former holder is"
-                            + " fenced off only once the next holder has entered",
-                    token.lock(),
-                    resource,
-                    e);
+            String warning = "Could not enter the fence after force-releasing lock '%s' (resource '%s'). %s"
+                    .formatted(token.lock(), resource, isBlocked(e) ? BLOCKED : FAILED);
+            log.warn("{}", warning, e);
+            warnings.accept(warning);
         }
+    }
+
+    /** Compares names, because spring-tx is optional. */
+    private static boolean isBlocked(RuntimeException failure) {
+        return Stream.<Class<?>>iterate(failure.getClass(), Objects::nonNull, Class::getSuperclass)
+                .anyMatch(type -> LOCK_TIMEOUTS.contains(type.getName()));
     }
 }

@@ -23,7 +23,7 @@ import org.springframework.core.annotation.AliasFor;
  * transaction has committed. If another holder has it, the call waits for {@link #waitTime()}, and then throws, is
  * skipped, or runs a fallback, depending on {@link #onContention()}. If the store fails, the call throws
  * {@link io.distributedlock.LockBackendException}. The method never runs without the lock, unless its
- * {@link #condition()} is false.
+ * {@link #condition()} is false or {@link #onOutage()} says so.
  *
  * <p><b>Where it applies.</b> On a method, or on a class for the public methods that it declares. Annotations on a
  * method replace those on its class. Interfaces, superclasses and composed annotations work as well. Like all Spring
@@ -136,9 +136,16 @@ public @interface DistributedLock {
     OnContention onContention() default OnContention.THROW;
 
     /**
-     * The method to call instead, with {@link OnContention#FALLBACK}. It belongs to the same class and has the same
-     * parameters, optionally a {@link io.distributedlock.LockNotAcquiredException} after them, and a compatible return
-     * type. It may be private, but not static. The fallback of a suspend function is a suspend function.
+     * What a call does if the store is unavailable.
+     *
+     * @return throw, run the fallback, or run the method without the lock
+     */
+    OnOutage onOutage() default OnOutage.THROW;
+
+    /**
+     * The method to call instead, with {@link OnContention#FALLBACK} or {@link OnOutage#FALLBACK}. It belongs to the same class, and has the same
+     * parameters and a compatible return type. A last parameter may take the exception: a {@code LockNotAcquiredException} for
+     * contention, a {@code LockBackendException} for an outage, or a {@code LockException} for both. It may be private, but not static. The fallback of a suspend function is a suspend function.
      *
      * @return name of the method
      */

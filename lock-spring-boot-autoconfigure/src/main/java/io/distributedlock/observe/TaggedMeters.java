@@ -19,6 +19,7 @@ final class TaggedMeters {
     private final MeterProvider<Counter> releases;
     private final MeterProvider<Counter> lost;
     private final MeterProvider<Counter> bypassed;
+    private final MeterProvider<Counter> standby;
 
     TaggedMeters(MeterRegistry registry) {
         acquire = Timer.builder("lock.acquire")
@@ -37,7 +38,10 @@ final class TaggedMeters {
                 .description("Leases that ended before their holder released them")
                 .withRegistry(registry);
         bypassed = Counter.builder("lock.bypassed")
-                .description("Calls without the lock, because its condition was false")
+                .description("Calls without the lock, because its condition was false or the store was unavailable")
+                .withRegistry(registry);
+        standby = Counter.builder("lock.standby")
+                .description("Grants that a job or a candidate for leadership has waited for")
                 .withRegistry(registry);
     }
 
@@ -67,5 +71,9 @@ final class TaggedMeters {
 
     Counter bypassed(String name) {
         return bypassed.withTag(NAME, name);
+    }
+
+    Counter standby(String name) {
+        return standby.withTag(NAME, name);
     }
 }

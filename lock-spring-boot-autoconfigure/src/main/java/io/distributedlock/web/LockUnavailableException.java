@@ -5,8 +5,6 @@ import io.distributedlock.LockDeadlockException;
 import io.distributedlock.LockNotAcquiredException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.server.ResponseStatusException;
@@ -15,8 +13,6 @@ import org.springframework.web.server.ResponseStatusException;
 final class LockUnavailableException extends ResponseStatusException {
 
     private static final long serialVersionUID = 1L;
-
-    private static final Logger log = LoggerFactory.getLogger(LockUnavailableException.class);
 
     private static final String RETRY_AFTER_SECONDS = "1";
 
@@ -32,17 +28,17 @@ final class LockUnavailableException extends ResponseStatusException {
     }
 
     /** @return {@code null} for other failures, and for a lost lock, because the request has already done work */
-    static @Nullable LockUnavailableException of(Throwable failure) {
+    static @Nullable LockUnavailableException of(Throwable failure, UnavailableLog log) {
         Throwable cause = failure.getCause();
         if (cause != null && WRAPPERS.contains(failure.getClass().getName())) {
-            return of(cause);
+            return of(cause, log);
         }
         if (failure instanceof LockNotAcquiredException || failure instanceof LockDeadlockException) {
             return new LockUnavailableException(
                     HttpStatus.CONFLICT, "Another request is working on this. Try again later.", failure);
         }
-        if (failure instanceof LockBackendException) {
-            log.warn("Replied with 503: {}", failure.getMessage());
+        if (failure instanceof LockBackendException store) {
+            log.replied(store);
             return new LockUnavailableException(
                     HttpStatus.SERVICE_UNAVAILABLE,
                     "The resource cannot be locked at the moment. Try again later.",

@@ -22,6 +22,7 @@ import reactor.core.publisher.Mono;
 @Order(Ordered.LOWEST_PRECEDENCE)
 public final class ReactiveLockExceptionHandler {
 
+    private final UnavailableLog log = new UnavailableLog();
     private final ObjectProvider<ResponseEntityExceptionHandler> problemDetails;
 
     /**
@@ -47,7 +48,7 @@ public final class ReactiveLockExceptionHandler {
         ResponseEntityExceptionHandler details =
                 problemDetails.orderedStream().findFirst().orElse(null);
         if (details != null) {
-            LockUnavailableException unavailable = LockUnavailableException.of(failure);
+            LockUnavailableException unavailable = LockUnavailableException.of(failure, log);
             if (unavailable != null) {
                 return details.handleException(unavailable, exchange);
             }
@@ -64,7 +65,7 @@ public final class ReactiveLockExceptionHandler {
      * @return an error with the status, for the handler that writes error responses
      */
     public Mono<Void> handleUncaught(ServerWebExchange exchange, Throwable failure) {
-        LockUnavailableException unavailable = LockUnavailableException.of(failure);
+        LockUnavailableException unavailable = LockUnavailableException.of(failure, log);
         if (unavailable == null) {
             return Mono.error(failure);
         }

@@ -14,6 +14,7 @@ import org.springframework.web.servlet.handler.HandlerExceptionResolverComposite
  */
 public final class ServletLockExceptionResolver implements HandlerExceptionResolver {
 
+    private final UnavailableLog log = new UnavailableLog();
     private final HandlerExceptionResolverComposite others = new HandlerExceptionResolverComposite();
 
     /**
@@ -28,7 +29,7 @@ public final class ServletLockExceptionResolver implements HandlerExceptionResol
     @Override
     public @Nullable ModelAndView resolveException(
             HttpServletRequest request, HttpServletResponse response, @Nullable Object handler, Exception failure) {
-        LockUnavailableException unavailable = LockUnavailableException.of(failure);
+        LockUnavailableException unavailable = LockUnavailableException.of(failure, log);
         return unavailable == null ? null : others.resolveException(request, response, handler, unavailable);
     }
 }

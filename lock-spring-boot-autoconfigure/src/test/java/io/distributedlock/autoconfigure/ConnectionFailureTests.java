@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import io.distributedlock.LockBackendException;
 import io.distributedlock.LockManager;
 import io.distributedlock.LockRequest;
 import io.distributedlock.testserver.PostgresServerExtension;
@@ -56,6 +57,9 @@ class ConnectionFailureTests {
             assertThat(context).hasNotFailed();
             LockManager locks = context.getBean(LockManager.class);
             assertThat(catchThrowable(() -> locks.acquire(LockRequest.of("a"))))
+                    .isInstanceOfSatisfying(
+                            LockBackendException.class,
+                            failure -> assertThat(failure.isOutage()).isFalse())
                     .message()
                     .endsWith(remedy);
             assertThat(context.getBean("lockHealthContributor", HealthIndicator.class)

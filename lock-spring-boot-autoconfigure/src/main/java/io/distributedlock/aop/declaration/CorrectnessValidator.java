@@ -5,6 +5,7 @@ import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.Fencing;
 import io.distributedlock.annotation.Guarantee;
 import io.distributedlock.annotation.OnLoss;
+import io.distributedlock.annotation.OnOutage;
 import java.lang.reflect.Method;
 import org.springframework.util.ClassUtils;
 
@@ -45,6 +46,11 @@ final class CorrectnessValidator {
                     "guarantee = CORRECTNESS covers every call, and condition = \"%s\" lets some run without the lock"
                             .formatted(lock.condition()),
                     "Lock a method that is called only when the condition holds");
+        }
+        if (lock.onOutage() == OnOutage.RUN) {
+            throw invalid(
+                    "guarantee = CORRECTNESS covers every call, and onOutage = RUN lets some run without the lock",
+                    "Remove onOutage = RUN, or use onOutage = FALLBACK");
         }
         if (lock.onLoss() == OnLoss.IGNORE) {
             throw invalid(

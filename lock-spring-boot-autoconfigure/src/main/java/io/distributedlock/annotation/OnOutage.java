@@ -1,0 +1,19 @@
+package io.distributedlock.annotation;
+
+/**
+ * What a call does if the store is unavailable. Contention, limits, a shutdown and rejections by the store, such as a wrong
+ * password, are no outage.
+ *
+ * @see io.distributedlock.LockBackendException#isOutage()
+ */
+public enum OnOutage {
+    /** Throws {@link io.distributedlock.LockBackendException}. */
+    THROW,
+    /** Calls the {@link DistributedLock#fallback()} method instead, without the lock. */
+    FALLBACK,
+    /**
+     * Runs the method without the lock, concurrently with other calls in this and other instances. Not allowed with
+     * {@link Guarantee#CORRECTNESS}.
+     */
+    RUN
+}

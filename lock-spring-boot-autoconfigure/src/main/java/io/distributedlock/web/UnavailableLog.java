@@ -1,0 +1,42 @@
+package io.distributedlock.web;
+
+import io.distributedlock.LockBackendException;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs why requests got status 503: one warning at intervals, and the others at DEBUG. */
+final class UnavailableLog {
+
+    private static final Logger log = LoggerFactory.getLogger(LockUnavailableException.class);
+    private static final long INTERVAL_NANOS = Duration.ofSeconds(30).toNanos();
+
+    private @Nullable Long lastWarning;
+    private long omitted;
+
+    void replied(LockBackendException failure) {
+        long since = startWarning();
+        if (since < 0) {
+            log.debug("Replied with 503: {}", failure.getMessage());
+        } else {
+            log.warn(
+                    "Replied with 503{}: {}",
+                    since == 0 ? "" : ", as to %d requests since the last warning".formatted(since),
+                    failure.getMessage());
+        }
+    }
+
+    /** @return the number of replies since the last warning; -1 if none is due */
+    private synchronized long startWarning() {
+        long now = System.nanoTime();
+        if (lastWarning != null && now - lastWarning < INTERVAL_NANOS) {
+            omitted++;
+            return -1;
+        }
+        long since = omitted;
+        lastWarning = now;
+        omitted = 0;
+        return since;
+    }
+}
