@@ -1,0 +1,73 @@
+package io.distributedlock.internal.name;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.springframework.expression.ParseException;
+import org.springframework.expression.spel.SpelNode;
+import org.springframework.expression.spel.ast.BeanReference;
+import org.springframework.expression.spel.ast.CompoundExpression;
+import org.springframework.expression.spel.ast.MethodReference;
+import org.springframework.expression.spel.ast.PropertyOrFieldReference;
+import org.springframework.expression.spel.ast.StringLiteral;
+import org.springframework.expression.spel.ast.TypeReference;
+import org.springframework.expression.spel.ast.VariableReference;
+import org.springframework.expression.spel.standard.SpelExpressionParser;
+
+/**
+ * A name that is SpEL as a whole, as other lock libraries and {@code @Cacheable} expect it. As text, it would be one lock
+ * for all calls, or contain quotes.
+ *
+ * @param fix the name to write instead
+ * @param isCertain whether no program can have meant the name as text
+ */
+record BareExpression(String fix, boolean isCertain) {
+
+    private static final SpelExpressionParser PARSER = new SpelExpressionParser();
+    private static final Pattern BRACES = Pattern.compile("#\\{([^{}]*)}");
+
+    /** Text that is joined to an expression as if it were part of it. */
+    private static final Pattern CONCATENATED = Pattern.compile("^'[^']*'\\s*\\+\\s*#\\{|}\\s*\\+\\s*'[^']*'");
+
+    static Optional<BareExpression> of(String name) {
+        boolean hasBraces = name.contains("#{");
+        if (hasBraces && !CONCATENATED.matcher(name).find()) {
+            return Optional.empty();
+        }
+        String spel = hasBraces ? BRACES.matcher(name).replaceAll("$1") : name;
+        SpelNode root;
+        try {
+            root = PARSER.parseRaw(spel).getAST();
+        } catch (ParseException | IllegalStateException | IllegalArgumentException text) {
+            return Optional.empty();
+        }
+        if (hasPlainWord(root)) {
+            return Optional.empty();
+        }
+        boolean usesBean =
+                has(root, BeanReference.class) && (has(root, MethodReference.class) || has(root, StringLiteral.class));
+        boolean isCertain = usesBean || has(root, VariableReference.class) || has(root, TypeReference.class);
+        return isCertain
+                        || has(root, StringLiteral.class)
+                        || (has(root, BeanReference.class) && root.getChildCount() > 0)
+                ? Optional.of(new BareExpression("#{" + spel + "}", isCertain && !hasBraces))
+                : Optional.empty();
+    }
+
+    /** SpEL reads {@code order-#id} as a subtraction from the property {@code order}. */
+    private static boolean hasPlainWord(SpelNode node) {
+        if (node instanceof CompoundExpression) {
+            return hasPlainWord(node.getChild(0));
+        }
+        return node instanceof PropertyOrFieldReference || children(node).anyMatch(BareExpression::hasPlainWord);
+    }
+
+    private static boolean has(SpelNode node, Class<?> type) {
+        return type.isInstance(node) || children(node).anyMatch(child -> has(child, type));
+    }
+
+    private static Stream<SpelNode> children(SpelNode node) {
+        return IntStream.range(0, node.getChildCount()).mapToObj(node::getChild);
+    }
+}

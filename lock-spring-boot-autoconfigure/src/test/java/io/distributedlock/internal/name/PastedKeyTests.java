@@ -1,0 +1,108 @@
+package io.distributedlock.internal.name;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.lang.reflect.Method;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.util.ReflectionUtils;
+
+/** Keys as other lock libraries and {@code @Cacheable} write them. */
+class PastedKeyTests {
+
+    static class Shop {
+
+        void pay(long id, String note) {}
+    }
+
+    private final DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
+    private final Method method = ReflectionUtils.findMethod(Shop.class, "pay", long.class, String.class);
+    private final MethodExpressions expressions = new MethodExpressions(method, "Shop.pay", beans);
+
+    PastedKeyTests() {
+        beans.registerSingleton("users", "ann");
+    }
+
+    private List<String> names(String template) {
+        return expressions.template(template).names(expressions.call(new Shop(), new Object[] {7L, "gift"}));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "#id | 7",
+                "'order:' + #id | order:7",
+                "'order:'.concat(#note) | order:gift",
+                "'cart:' + @users.toUpperCase() | cart:ANN",
+                "'cart:' + @users | cart:ann",
+                "@users.toUpperCase() | ANN",
+                "T(java.lang.Math).abs(-3) | 3",
+                "#root.args[1] | gift"
+            })
+    void expressionIsRefusedWithATextThatWorks(String pasted, String lock) {
+        String fix = "#{" + pasted + "}";
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> names(pasted))
+                .withMessageEndingWith("write \"" + fix + "\"");
+        assertThat(names(fix)).containsExactly(lock);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "'orders' | #{'orders'} | 'orders'",
+                "@users.bytes | #{@users.bytes} | @users.bytes",
+                "'order:' + #{#id} | #{'order:' + #id} | 'order:' + 7"
+            })
+    void nameThatMayBeTextKeepsItsLockAndIsOnlyWarnedAbout(String name, String fix, String lock) {
+        assertThat(BareExpression.of(name)).contains(new BareExpression(fix, false));
+        assertThat(names(name)).containsExactly(lock);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "report",
+                "nightly-report",
+                "a.b",
+                "ops@example.com",
+                "@daily",
+                "42",
+                "import(v2)",
+                "it's",
+                "order:#{'a' + #id}",
+                "order-#id"
+            })
+    void ordinaryNameIsNotAnExpression(String name) {
+        assertThat(BareExpression.of(name)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "#root.args[0], 7",
+        "args[1], gift",
+        "#root.methodName, pay",
+        "#root.method.name, pay",
+        "#root.targetClass.simpleName, Shop"
+    })
+    void rootsOfCacheableWork(String expression, String lock) {
+        assertThat(names("#{" + expression + "}")).containsExactly(lock);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"#{#root.caches[0].name}", "#{#root.argz}"})
+    void otherRootsFailAtStartup(String name) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> expressions.template(name))
+                .withMessageContaining("#root has method, methodName");
+    }
+}
