@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param <X> what it may throw
  */
 @FunctionalInterface
-public interface ThrowingSupplier<T extends @Nullable Object, X extends Throwable> {
+public interface ThrowingSupplier<T extends @Nullable Object, X extends Throwable> extends KotlinBlock<T> {
 
     /**
      * Does the work.
@@ -17,5 +17,6 @@ public interface ThrowingSupplier<T extends @Nullable Object, X extends Throwabl
      * @return its result
      * @throws X if the work fails
      */
+    @Override
     T get() throws X;
 }

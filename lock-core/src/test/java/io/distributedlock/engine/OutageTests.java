@@ -159,21 +159,17 @@ class OutageTests extends EngineFixture {
     }
 
     @Test
-    void callerThatTimesOutBehindAHolderEndsTheOutageOnlyWithANewLookup() {
+    void lookupFromBeforeTheOutageDoesNotEndIt() {
         try (Lease held = other.acquire(order.leaseTime(ofMinutes(5)))) {
+            backend.line = Line.UNRESPONSIVE;
             call(order.waitTime(ofSeconds(10)));
-            time.pass(ofMillis(9_100));
-            traffic(Line.DOWN, 6);
-            assertThat(engine.waitingCallCount()).isLessThanOrEqualTo(16);
-            time.pass(ofSeconds(6));
-
             backend.line = Line.UP;
-            call(order);
-            time.pass(ofSeconds(5));
+            time.pass(ofMillis(9_100));
 
-            assertThat(log.lines())
-                    .filteredOn(line -> line.contains("has recovered"))
-                    .hasSize(1);
+            traffic(Line.DOWN, 5);
+            time.pass(ofMillis(400));
+
+            assertThat(engine.waitingCallCount()).isLessThanOrEqualTo(16);
         }
     }
 
