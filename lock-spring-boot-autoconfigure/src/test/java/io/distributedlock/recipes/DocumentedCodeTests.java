@@ -19,17 +19,19 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.util.ClassUtils;
 
 /**
- * Each Java example in the manual is an excerpt of compiled code. {@code …} matches anything, and comments are ignored.
+ * Each Java and Kotlin example in the manual is an excerpt of compiled code. {@code …} matches anything, and comments are ignored.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DocumentedCodeTests {
 
-    private static final Pattern IMPORT = Pattern.compile("(?m)^import (.*);\n");
+    private static final Pattern IMPORT = Pattern.compile("(?m)^import (.*?);?\n");
     private static final Pattern TYPE = Pattern.compile("(?<![\\w.])[A-Z]\\w*");
-    private static final Pattern JAVA = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
+    private static final Pattern JAVA = Pattern.compile("```(?:java|kotlin)\n(.*?)```", Pattern.DOTALL);
 
-    private final List<String> code = Stream.of("lock-spring-boot-autoconfigure", "lock-spring-boot-test")
-            .flatMap(module -> files(Path.of("..", module, "src/test"), ".java"))
+    private final List<String> code = Stream.of(
+                    "lock-spring-boot-autoconfigure", "lock-spring-boot-test", ".ci/smoke/migration")
+            .map(module -> Path.of("..", module, "src/test"))
+            .flatMap(tests -> Stream.concat(files(tests, ".java"), files(tests, ".kt")))
             .map(DocumentedCodeTests::read)
             .toList();
 

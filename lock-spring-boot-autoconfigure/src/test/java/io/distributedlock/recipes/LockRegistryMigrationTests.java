@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.distributedlock.LockManager;
 import io.distributedlock.adapter.LockManagerProvider;
 import io.distributedlock.adapter.LockManagerRegistry;
-import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.autoconfigure.InMemoryLockAutoConfiguration;
 import io.distributedlock.autoconfigure.LockAutoConfiguration;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
@@ -20,10 +18,9 @@ import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.integration.support.locks.DefaultLockRegistry;
 import org.springframework.integration.support.locks.LockRegistry;
 
-/** Applications that keep another library's interfaces, or keep its locks for one release. */
+/** Applications that keep another library's interfaces. */
 class LockRegistryMigrationTests {
 
     @Configuration(proxyBeanMethods = false)
@@ -55,30 +52,6 @@ class LockRegistryMigrationTests {
         }
     }
 
-    static class Parcels {
-
-        private final AtomicLong last = new AtomicLong();
-
-        void send(long id) {
-            last.set(id);
-        }
-    }
-
-    static class Both {
-
-        private final LockRegistry<Lock> oldLocks = new DefaultLockRegistry();
-        private final Parcels parcels;
-
-        Both(Parcels parcels) {
-            this.parcels = parcels;
-        }
-
-        @DistributedLock("order:#{#id}")
-        public void ship(long id) throws InterruptedException {
-            oldLocks.executeLocked("order:" + id, () -> parcels.send(id));
-        }
-    }
-
     private final ApplicationContextRunner application = new ApplicationContextRunner()
             .withConfiguration(AutoConfigurations.of(
                     AopAutoConfiguration.class, InMemoryLockAutoConfiguration.class, LockAutoConfiguration.class))
@@ -95,11 +68,13 @@ class LockRegistryMigrationTests {
     }
 
     @Test
-    void bothLocksAreTakenForOneRelease() {
-        Parcels parcels = new Parcels();
-        application.withBean(Parcels.class, () -> parcels).withBean(Both.class).run(context -> {
-            context.getBean(Both.class).ship(7);
-            assertThat(parcels.last).hasValue(7);
+    void registryUsesTheLocksOfTheManager() {
+        application.withUserConfiguration(Adapters.class).run(context -> {
+            LockRegistry<?> registry = context.getBean(LockRegistry.class);
+            LockManager locks = context.getBean(LockManager.class);
+
+            assertThat(registry.executeLocked("order:7", () -> locks.current("order:7")))
+                    .isPresent();
         });
     }
 }

@@ -1,0 +1,126 @@
+package smoke;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.distributedlock.Lease;
+import io.distributedlock.LockManager;
+import io.distributedlock.LockRequest;
+import io.distributedlock.autoconfigure.LockAutoConfiguration;
+import io.distributedlock.autoconfigure.RedisLockAutoConfiguration;
+import io.distributedlock.spi.LockBackend;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.redisson.Redisson;
+import org.redisson.api.RedissonClient;
+import org.redisson.config.Config;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+
+/** Locks use the server of the application's Redisson client. */
+class RedissonSettingsTests {
+
+    private static ApplicationContextRunner application(Consumer<Config> settings) {
+        Config config = new Config().setLazyInitialization(true).setNettyThreads(1).setThreads(1);
+        settings.accept(config);
+        return new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(RedisLockAutoConfiguration.class, LockAutoConfiguration.class))
+                .withPropertyValues("spring.application.name=shop")
+                .withBean(
+                        "redisson",
+                        RedissonClient.class,
+                        () -> Redisson.create(config),
+                        bean -> bean.setDestroyMethodName("shutdown"));
+    }
+
+    private static void assertLockIn(Redis server, int database, ApplicationContextRunner application) {
+        application.run(context -> {
+            LockRequest request = LockRequest.of("order:7").waitTime(Duration.ofSeconds(30));
+            try (Lease lease = context.getBean(LockManager.class).acquire(request)) {
+                assertThat(server.cli("-n", "" + database, "keys", "*")).contains("{shop:order:7}");
+            }
+        });
+    }
+
+    @Test
+    void singleServerWithUserAndDatabase() throws IOException {
+        try (Redis server = Redis.server("user shop on >secret ~* &* +@all")) {
+            assertLockIn(server, 3, application(config -> config.useSingleServer()
+                    .setAddress(server.address())
+                    .setUsername("shop")
+                    .setPassword("secret")
+                    .setDatabase(3)));
+        }
+    }
+
+    @Test
+    void sentinelWithoutAPasswordOfItsOwn() throws IOException {
+        try (Redis server = Redis.server("");
+                Redis sentinel = new Redis(
+                        "sentinel monitor primary 127.0.0.1 %d 1\nsentinel auth-pass primary \"%s\""
+                                .formatted(server.port, Redis.PASSWORD),
+                        "--sentinel")) {
+            assertLockIn(server, 2, application(config -> config.useSentinelServers()
+                    .addSentinelAddress(sentinel.address())
+                    .setMasterName("primary")
+                    .setPassword(Redis.PASSWORD)
+                    .setDatabase(2)));
+        }
+    }
+
+    @Test
+    void cluster() throws IOException {
+        try (Redis node = Redis.server(
+                "cluster-enabled yes\ncluster-announce-ip 127.0.0.1\ncluster-port " + Redis.freePort())) {
+            node.cli("cluster", "addslotsrange", "0", "16383");
+            await().atMost(Duration.ofMinutes(1)).until(() -> node.cli("cluster", "info").contains("state:ok"));
+
+            assertLockIn(node, 0, application(config -> config.useClusterServers()
+                    .addNodeAddress(node.address())
+                    .setPassword(Redis.PASSWORD)));
+        }
+    }
+
+    @Test
+    void tlsIsCopiedAndTheUrlOfTheLocksTakesPrecedence() {
+        ApplicationContextRunner application =
+                application(config -> config.useSingleServer().setAddress("rediss://127.0.0.1:1"));
+
+        application.run(context ->
+                assertThat(context.getBean(LockBackend.class).description()).contains("rediss://127.0.0.1:1"));
+        application
+                .withPropertyValues("lock.redis.url=redis://127.0.0.1:2")
+                .run(context -> assertThat(context.getBean(LockBackend.class).description())
+                        .contains("redis://127.0.0.1:2"));
+    }
+
+    @Test
+    void settingsThatCannotBeCopiedAreRefusedWithTheFix() {
+        assertRefused(
+                config -> config.useSingleServer()
+                        .setAddress("rediss://127.0.0.1:1")
+                        .setSslProtocols(new String[] {"TLSv1.3"}),
+                "its own SslProtocols");
+        assertRefused(
+                config -> config.useSingleServer()
+                        .setAddress("redis://127.0.0.1:1")
+                        .setCredentialsResolver(address -> null),
+                "its own CredentialsResolver");
+        assertRefused(
+                config -> config.useClusterServers()
+                        .addNodeAddress("redis://127.0.0.1:1")
+                        .setNatMapper(uri -> uri),
+                "its own NatMapper");
+        assertRefused(
+                config -> config.useReplicatedServers().addNodeAddress("redis://127.0.0.1:1"), "a replicated");
+    }
+
+    private static void assertRefused(Consumer<Config> settings, String problem) {
+        application(settings)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasStackTraceContaining("The Redisson client 'redisson' has " + problem));
+    }
+}
