@@ -20,8 +20,8 @@ class H2LockTableTests extends LockTableContract {
     void cleanupWorkIsLinearInTheNumberOfRows() throws SQLException {
         allocatedByCleanupOf(2); // loads the classes
 
-        long tenth = allocatedByCleanupOf(LockTable.CLEANUP_BATCH / 10);
-        long all = allocatedByCleanupOf(LockTable.CLEANUP_BATCH);
+        long tenth = allocatedByCleanupOf(TableCleanup.BATCH / 10);
+        long all = allocatedByCleanupOf(TableCleanup.BATCH);
 
         assertThat(all).isLessThan(20 * tenth);
     }
@@ -33,7 +33,7 @@ class H2LockTableTests extends LockTableContract {
         ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
         long before = threads.getCurrentThreadAllocatedBytes();
 
-        one.deleteFree(Duration.ofHours(1), "");
+        new TableCleanup(one).deleteFree(Duration.ofHours(1), "");
 
         long allocated = threads.getCurrentThreadAllocatedBytes() - before;
         assertThat(rows()).isZero();

@@ -267,7 +267,7 @@ abstract class LockTableContract {
             leaveNote(later, 1, "");
             age(HOUR.multipliedBy(2));
             replies.beforeNext(() -> {
-                two.deleteFree(HOUR, "");
+                new TableCleanup(two).deleteFree(HOUR, "");
                 assertThat(rows()).isZero();
                 if (recreated) {
                     try (Client restarted = Client.of(database())) {
@@ -296,7 +296,7 @@ abstract class LockTableContract {
         age(HOUR.multipliedBy(2));
         replies.beforeNext(() -> two.write(PREFIX, new Write("a", 1, 2, "taken")));
 
-        one.deleteFree(HOUR, "");
+        new TableCleanup(one).deleteFree(HOUR, "");
 
         assertThat(stored("a").queue()).isEqualTo("taken");
         assertThat(stored("b").version()).isZero();
@@ -311,14 +311,14 @@ abstract class LockTableContract {
             age(HOUR.multipliedBy(2));
             replies.beforeNext(() -> {
                 if (deleted) {
-                    two.deleteFree(HOUR, "");
+                    new TableCleanup(two).deleteFree(HOUR, "");
                     assertThat(rows()).isZero();
                 }
                 client.backend().acquire(Client.claim("a").withLeaseTime(HOUR)).get(1, TimeUnit.MINUTES);
                 leaveNote(client, 2, "new");
             });
 
-            one.deleteFree(HOUR, "");
+            new TableCleanup(one).deleteFree(HOUR, "");
 
             assertThat(stored("a").isFree()).isFalse();
             assertThat(note(client)).contains("new");
@@ -331,7 +331,7 @@ abstract class LockTableContract {
         age(HOUR.multipliedBy(2));
         replies.beforeNext(() -> two.delete(PREFIX + "a"));
 
-        one.deleteFree(HOUR, "");
+        new TableCleanup(one).deleteFree(HOUR, "");
 
         assertThat(rows()).isZero();
     }
@@ -353,7 +353,7 @@ abstract class LockTableContract {
         insert("recent");
         age(HOUR.dividedBy(2));
 
-        one.deleteFree(HOUR, "");
+        new TableCleanup(one).deleteFree(HOUR, "");
 
         for (String name : List.of("held", "kept", "a\nnote", "unreadable", "recent")) {
             assertThat(stored(name).version()).as(name).isNotZero();
@@ -363,17 +363,17 @@ abstract class LockTableContract {
 
     @Test
     void cleanupReadsOneBatchAtATimeWhateverTheAgeOfItsRows() throws Exception {
-        insertMany("old", LockTable.CLEANUP_BATCH + 1);
+        insertMany("old", TableCleanup.BATCH + 1);
         age(HOUR.multipliedBy(2));
-        insertMany("fresh", LockTable.CLEANUP_BATCH);
+        insertMany("fresh", TableCleanup.BATCH);
 
-        assertThat(one.deleteFree(HOUR, "")).hasValue(PREFIX + "fresh" + (999 + LockTable.CLEANUP_BATCH));
-        assertThat(rows()).isEqualTo(2 * LockTable.CLEANUP_BATCH + 1);
+        assertThat(new TableCleanup(one).deleteFree(HOUR, "")).hasValue(PREFIX + "fresh" + (999 + TableCleanup.BATCH));
+        assertThat(rows()).isEqualTo(2 * TableCleanup.BATCH + 1);
 
         try (Client client = Client.of(database())) {
             client.backend().deleteUnused();
         }
-        assertThat(rows()).isEqualTo(LockTable.CLEANUP_BATCH);
+        assertThat(rows()).isEqualTo(TableCleanup.BATCH);
     }
 
     void insertMany(String name, int count) throws SQLException {
@@ -398,7 +398,7 @@ abstract class LockTableContract {
             other.setAutoCommit(false);
             statement.executeUpdate("update distributed_lock set version = 2 where name = 'test:b'");
 
-            one.deleteFree(HOUR, "");
+            new TableCleanup(one).deleteFree(HOUR, "");
 
             other.commit();
         }
@@ -415,11 +415,11 @@ abstract class LockTableContract {
             leaveNote(client, 1, "");
         }
         age(HOUR.dividedBy(2));
-        one.deleteFree(Duration.ZERO, "");
+        new TableCleanup(one).deleteFree(Duration.ZERO, "");
         assertThat(rows()).isEqualTo(3);
 
         age(HOUR);
-        one.deleteFree(HOUR, "");
+        new TableCleanup(one).deleteFree(HOUR, "");
 
         assertThat(rows()).isOne();
         assertThat(stored("similar\nnote").version()).isNotZero();

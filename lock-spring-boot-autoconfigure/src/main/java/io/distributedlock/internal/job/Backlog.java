@@ -67,7 +67,7 @@ final class Backlog {
      */
     void removeSettled(JobRunner runner, Lease lease) {
         JobState state = JobRecords.readEnd(job, lease, runner.now());
-        if (times.removeIf(due -> DueTimes.skips(job, runner, state, due, true, false))) {
+        if (times.removeIf(due -> SkipPolicy.skips(job, runner, state, due, true, false))) {
             timeouts = 0;
         }
     }

@@ -1,0 +1,93 @@
+package io.distributedlock.jdbc;
+
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Deletes the rows of locks that are free and unused. Skips a row that is locked, or has changed since it was read. */
+final class TableCleanup {
+
+    /** From 1,000 values on, MariaDB turns a list into a subquery. */
+    static final int BATCH = 500;
+
+    /** Versions are random, so a row that was written since it was read has none of the listed ones. */
+    private static final String LISTED = "name in (%1$s) and version in (%1$s)";
+
+    /** Without the hints, MariaDB scans small tables in full, and then waits for rows that it does not need. */
+    private static final String DELETE_ALL = """
+        delete %1$s from (
+            select name from %1$s force index (primary) where %2$s limit %3$d for update skip locked
+        ) as unlocked
+        straight_join %1$s force index (primary) on %1$s.name = unlocked.name\
+        """;
+
+    private final LockTable table;
+
+    TableCleanup(LockTable table) {
+        this.table = table;
+    }
+
+    /**
+     * Deletes the rows of free, unused locks among the next {@link #BATCH}. The batch counts rows of any age, so its cost
+     * does not depend on the size of the table.
+     *
+     * @return the name after which to continue; empty at the end of the table
+     */
+    Optional<String> deleteFree(Duration unusedFor, String after) throws SQLException {
+        PreparedStatement find =
+                table.prepare("select version, case when written < %2$s - ? then queue end, written, %2$s,"
+                        + " name from %1$s where name > ? order by name"
+                        + table.dialect().first(BATCH));
+        find.setLong(1, unusedFor.toNanos() / 1000);
+        find.setString(2, after);
+        Map<String, Long> free = new LinkedHashMap<>();
+        String last = after;
+        int count = 0;
+        try (ResultSet rows = find.executeQuery()) {
+            while (rows.next()) {
+                count++;
+                last = rows.getString(5);
+                if (rows.getString(2) != null && LockTable.stored(rows).isFree()) {
+                    free.put(last, rows.getLong(1));
+                }
+            }
+        }
+        if (table.dialect() == SqlDialect.H2) {
+            deleteEach(free);
+        } else if (!free.isEmpty()) {
+            deleteAll(free);
+        }
+        return count < BATCH ? Optional.empty() : Optional.of(last);
+    }
+
+    /** H2 runs a locking subquery again for each row, which makes {@link #deleteAll} quadratic. */
+    private void deleteEach(Map<String, Long> versions) throws SQLException {
+        PreparedStatement delete = table.prepare("delete from %1$s where name = " + LockTable.SAME_VERSION);
+        for (Map.Entry<String, Long> row : versions.entrySet()) {
+            delete.setString(1, row.getKey());
+            delete.setLong(2, row.getValue());
+            table.commit(delete, delete::executeUpdate);
+        }
+    }
+
+    private void deleteAll(Map<String, Long> versions) throws SQLException {
+        int count = versions.size();
+        String listed = LISTED.formatted(String.join(", ", Collections.nCopies(count, "?")));
+        String sql = table.dialect().writesRowsInOneStatement()
+                ? DELETE_ALL.formatted(table.name(), listed, count)
+                : ("delete from %1$s where name in " + LockTable.UNLOCKED.formatted(listed)).formatted(table.name());
+        try (PreparedStatement delete = table.connection().prepareStatement(sql)) {
+            int column = 0;
+            for (Map.Entry<String, Long> row : versions.entrySet()) {
+                delete.setString(++column, row.getKey());
+                delete.setLong(count + column, row.getValue());
+            }
+            table.commit(table.limited(delete), delete::executeUpdate);
+        }
+    }
+}

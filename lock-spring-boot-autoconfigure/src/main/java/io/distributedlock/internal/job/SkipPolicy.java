@@ -1,0 +1,69 @@
+package io.distributedlock.internal.job;
+
+import io.distributedlock.aop.declaration.JobSchedule;
+import io.distributedlock.job.JobRecord;
+import java.time.Duration;
+import java.time.Instant;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Decides from the record of a job's last run whether a firing is skipped. */
+final class SkipPolicy {
+
+    private static final Logger log = LoggerFactory.getLogger("io.distributedlock");
+
+    private SkipPolicy() {}
+
+    /**
+     * Whether a firing is to be skipped. Logs why.
+     *
+     * @param hasWaited whether the firing found the lock held
+     */
+    static boolean skips(JobSpec job, JobRunner runner, JobState state, Due due, boolean hasWaited, boolean isRetry) {
+        JobRecord last = state.last();
+        if (last == null || !isSettled(job.schedule(), last, due.time(), runner.now(), isRetry)) {
+            return false;
+        }
+        JobRunner.OwnRun own = runner.lastRun().get();
+        boolean isOwn = own != null && own.token() == state.lastToken();
+        boolean overlapped = hasWaited && due.time().isBefore(last.ended());
+        if (isOwn && due.isByTimer() && !overlapped) {
+            return false; // Spring already spaces this instance's runs, and catches up after a late one
+        }
+        if (last.outcome() == JobRecord.Outcome.FAILED
+                && (job.schedule().period() != null || due.time().equals(last.due()))) {
+            log.warn(
+                    "Skipped {}, due {}: the run failed on {}, and is not repeated",
+                    job.method(),
+                    due.time(),
+                    last.instance());
+        } else {
+            log.debug("Skipped {}, due {}: the last run is {}", job.method(), due.time(), last);
+        }
+        return true;
+    }
+
+    /**
+     * Whether a run must not be repeated.
+     *
+     * @param isRetry whether the caller is retrying a failed run. Other callers skip it, or a broken job would fail on
+     *     each instance in turn
+     */
+    private static boolean isSettled(JobSchedule schedule, JobRecord last, Instant due, Instant now, boolean isRetry) {
+        Duration period = schedule.period();
+        boolean isHandled = period == null
+                ? !due.isAfter(last.through())
+                        && last.missed().stream().allMatch(gap -> due.isBefore(gap.from()) || due.isAfter(gap.to()))
+                // An instance may fire slightly early by its own clock. Times due during a run are skipped.
+                : now.isBefore(countsFrom(schedule, last)
+                                .plus(period.multipliedBy(9).dividedBy(10)))
+                        || due.isBefore(last.ended());
+        boolean hasFailed = last.outcome() == JobRecord.Outcome.FAILED && (period != null || due.equals(last.due()));
+        return isHandled && !(isRetry && hasFailed);
+    }
+
+    /** The time from which the period after a run counts. */
+    static Instant countsFrom(JobSchedule schedule, JobRecord last) {
+        return schedule.isDelay() ? last.ended() : last.began();
+    }
+}
