@@ -1,4 +1,4 @@
-/** The Redis backend: atomic Lua scripts, a FIFO queue of waiters, and hand-off by pub/sub. */
+/** The Redis backend: atomic Lua scripts, a queue of waiters, and hand-off by pub/sub. */
 @NullMarked
 package io.distributedlock.redis;
 
