@@ -10,6 +10,10 @@ import java.util.stream.Stream;
 
 /**
  * Records which leases enter a fence, on any thread, while work runs under them, so that unfenced work can be reported.
+ *
+ * <p>Not for applications: public only because other packages of this library use it.
+ *
+ * @hidden
  */
 public final class FenceWatch implements AutoCloseable {
 

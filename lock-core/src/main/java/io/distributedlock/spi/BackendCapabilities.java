@@ -13,7 +13,7 @@ package io.distributedlock.spi;
  * @param leasePerLock each lock has its own lease time
  * @deprecated every backend supports all of these features
  */
-@Deprecated
+@Deprecated(since = "0.1.0")
 public record BackendCapabilities(
         boolean shared,
         boolean permits,

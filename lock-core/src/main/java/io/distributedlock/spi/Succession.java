@@ -10,5 +10,5 @@ import java.util.concurrent.CompletableFuture;
  * @param acquired the grant of the next claim
  * @deprecated the engine releases and acquires in two calls
  */
-@Deprecated
+@Deprecated(since = "0.1.0")
 public record Succession(CompletableFuture<Boolean> released, CompletableFuture<Optional<LockGrant>> acquired) {}

@@ -17,7 +17,7 @@ final class Host extends TestTimer implements Environment {
 
     /**
      * Whether the host can be suspended; if not, its wall clock can be set back instead. A host that suffers both
-     * within one lease cannot know how much time has passed (see docs/reliability.md).
+     * within one lease cannot know how much time has passed (see TESTING.md).
      */
     final boolean suspends;
 

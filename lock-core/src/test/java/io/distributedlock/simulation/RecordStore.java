@@ -185,10 +185,10 @@ final class RecordStore extends Store {
         }
 
         @Override
-        protected void call(String name, String other, String holder) {
+        protected void notifyWaiter(String name, String other, String holder) {
             Backend waiting = backends.get(other);
             if (simulation.scenario.notifies()) {
-                waiting.host.link.deliver(() -> waiting.look(holder));
+                waiting.host.link.deliver(() -> waiting.pollNow(holder));
             }
         }
 

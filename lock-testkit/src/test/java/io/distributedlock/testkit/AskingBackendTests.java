@@ -339,11 +339,11 @@ class AskingBackendTests {
         }
 
         void notifyHolder(String holder) {
-            look(holder);
+            pollNow(holder);
         }
 
         void reconnected() {
-            lookAll();
+            pollAll();
         }
 
         @Override

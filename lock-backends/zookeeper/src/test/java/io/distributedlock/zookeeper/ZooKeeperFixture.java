@@ -44,7 +44,7 @@ class ZooKeeperFixture implements BackendFixture {
                 new ClaimQueue(lock, server.children(lock)).holders().get(0).path();
         long session = server.tree().getNode(first).stat.getEphemeralOwner();
         server.endSession(session);
-        await().atMost(patience()).until(() -> server.tree().getNode(first) == null);
+        await().atMost(baseTimeout()).until(() -> server.tree().getNode(first) == null);
         awaitSessionAfter(session);
     }
 
@@ -65,7 +65,7 @@ class ZooKeeperFixture implements BackendFixture {
 
     private void awaitSessionAfter(long session) {
         // The client may need several attempts, with a backoff before each.
-        Duration reconnect = patience().multipliedBy(6);
+        Duration reconnect = baseTimeout().multipliedBy(6);
         await().atMost(reconnect).until(() -> one.session() != session && one.session() != 0);
         await().atMost(reconnect).ignoreExceptions().until(() -> one.check().get() != null);
     }

@@ -10,6 +10,10 @@ import java.util.function.Supplier;
 /**
  * Limits the number of requests in flight, and queues the rest. Without a limit, a server that stalls for some seconds
  * would have to answer thousands of callers that have given up before it could renew a lease.
+ *
+ * <p>Not for applications: public only because other packages of this library use it.
+ *
+ * @hidden
  */
 public final class Bulkhead {
 

@@ -11,6 +11,10 @@ import org.jspecify.annotations.Nullable;
  * deadlines in one array: with many entries, cache misses cost more than comparisons. Not thread-safe.
  *
  * <p>Times are readings of the monotonic clock, which may overflow: they are subtracted, never compared.
+ *
+ * <p>Not for applications: public only because other packages of this library use it.
+ *
+ * @hidden
  */
 public final class TimerHeap<T extends HeapEntry> {
 

@@ -135,7 +135,7 @@ class AskingClaimRaceTests {
                 case GONE -> firstRequest().complete(new Reply.Gone());
                 case FAILURE -> firstRequest().completeExceptionally(new IOException("no reply"));
                 case GRANT_BY_MESSAGE -> granted(GRANT);
-                case NOTIFICATION -> look(CLAIM.holder());
+                case NOTIFICATION -> pollNow(CLAIM.holder());
                 case RELEASE -> release(CLAIM, Duration.ZERO);
             }
         }

@@ -117,18 +117,18 @@ final class SlowStore extends TestTimer implements Environment {
         }
 
         @Override
-        protected void call(String name, String other, String holder) {
+        protected void notifyWaiter(String name, String other, String holder) {
             if (!notifies) {
                 return;
             }
             requests++;
-            after(Duration.ofNanos(roundTripNanos), () -> instances.get(other).look(holder));
+            after(Duration.ofNanos(roundTripNanos), () -> instances.get(other).pollNow(holder));
             stripe.travel();
             stripe.travel();
         }
 
         @Override
-        protected Duration pause(int place) {
+        protected Duration pollInterval(int place) {
             return Duration.ofSeconds(1);
         }
 

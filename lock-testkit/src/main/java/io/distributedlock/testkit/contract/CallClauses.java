@@ -85,7 +85,7 @@ abstract class CallClauses extends ManagerClauses {
 
         assertThatThrownBy(() -> one.startCall(List.of(free, both.atOnce()))
                         .granted()
-                        .get(both.fixture.patience().multipliedBy(12).toNanos(), TimeUnit.NANOSECONDS))
+                        .get(both.fixture.baseTimeout().multipliedBy(12).toNanos(), TimeUnit.NANOSECONDS))
                 .hasCauseInstanceOf(LockNotAcquiredException.class);
 
         lease.close();
@@ -105,7 +105,7 @@ abstract class CallClauses extends ManagerClauses {
 
             for (CompletableFuture<LeaseGroup> refused : calls.subList(0, 6)) {
                 assertThatThrownBy(() -> refused.get(
-                                both.fixture.patience().multipliedBy(12).toNanos(), TimeUnit.NANOSECONDS))
+                                both.fixture.baseTimeout().multipliedBy(12).toNanos(), TimeUnit.NANOSECONDS))
                         .hasCauseInstanceOf(LockNotAcquiredException.class);
             }
             for (CompletableFuture<LeaseGroup> granted : calls.subList(6, 12)) {

@@ -72,7 +72,8 @@ final class Contention {
                     .map(client -> CompletableFuture.runAsync(() -> work(client, claimOfTurn, section), threads))
                     .toArray(CompletableFuture[]::new);
             scene.resultOf(
-                    CompletableFuture.allOf(workers), scene.fixture.patience().multipliedBy(12));
+                    CompletableFuture.allOf(workers),
+                    scene.fixture.baseTimeout().multipliedBy(12));
         } finally {
             threads.shutdownNow();
             // Runs after a timeout too, because a violation is the more important failure.

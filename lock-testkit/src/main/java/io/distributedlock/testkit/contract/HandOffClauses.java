@@ -77,7 +77,7 @@ abstract class HandOffClauses extends ManagerClauses {
     @Test
     @DisplayName("never passes on a lost grant: the waiter gets a new one when the lock is free again")
     void isNotOfALostGrant() throws Exception {
-        Duration longWait = both.fixture.patience().multipliedBy(4);
+        Duration longWait = both.fixture.baseTimeout().multipliedBy(4);
         try (LockEngine engine = both.withLongHandOffs()) {
             Lease first = engine.acquireAsync(
                             both.request().leaseTime(both.fixture.shortLease().multipliedBy(4)))

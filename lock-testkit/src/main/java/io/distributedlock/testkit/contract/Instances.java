@@ -47,7 +47,7 @@ final class Instances implements AutoCloseable {
     LockEngine withLongHandOffs() {
         return builder("handing on", fixture.one())
                 .localHandOffs(LOCAL_HAND_OFFS)
-                .localHandOffTime(fixture.patience().multipliedBy(6))
+                .localHandOffTime(fixture.baseTimeout().multipliedBy(6))
                 .build();
     }
 
@@ -68,7 +68,7 @@ final class Instances implements AutoCloseable {
                 .application("contract")
                 .instance(instance)
                 .waitTime(fixture.timeout())
-                .leaseTime(fixture.patience().multipliedBy(6))
+                .leaseTime(fixture.baseTimeout().multipliedBy(6))
                 .shutdownTimeout(Duration.ZERO);
     }
 
@@ -104,7 +104,7 @@ final class Instances implements AutoCloseable {
     /** Waits for the result of another thread, or throws its exception. */
     <T> T resultOf(CompletableFuture<T> future) throws Exception {
         try {
-            return future.get(fixture.patience().multipliedBy(12).toNanos(), TimeUnit.NANOSECONDS);
+            return future.get(fixture.baseTimeout().multipliedBy(12).toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof Exception cause) {
                 throw cause;
@@ -112,7 +112,7 @@ final class Instances implements AutoCloseable {
             throw e;
         } catch (TimeoutException e) {
             throw new AssertionError(
-                    "No result within " + Durations.format(fixture.patience().multipliedBy(12)), e);
+                    "No result within " + Durations.format(fixture.baseTimeout().multipliedBy(12)), e);
         }
     }
 

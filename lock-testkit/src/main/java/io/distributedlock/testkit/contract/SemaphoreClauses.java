@@ -78,7 +78,7 @@ abstract class SemaphoreClauses extends ManagerClauses {
     @DisplayName("has a bounded number of claims in the store however many callers wait, and serves them all")
     void limitsItsClaimsInTheStore() throws Exception {
         Lease writer = two.acquire(both.request());
-        LockRequest longWait = permit().waitTime(both.fixture.patience().multipliedBy(6));
+        LockRequest longWait = permit().waitTime(both.fixture.baseTimeout().multipliedBy(6));
         List<CompletableFuture<Long>> callers = new ArrayList<>();
         for (int i = 0; i < 40; i++) {
             callers.add(one.acquireAsync(longWait)

@@ -33,7 +33,7 @@ abstract class TidinessClauses extends Clauses {
                 });
             }
             scene.resultOf(
-                    CompletableFuture.allOf(cycles), scene.fixture.patience().multipliedBy(4));
+                    CompletableFuture.allOf(cycles), scene.fixture.baseTimeout().multipliedBy(4));
         }
 
         scene.assertNothingIsLeft();

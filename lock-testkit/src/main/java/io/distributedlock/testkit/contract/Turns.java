@@ -26,7 +26,7 @@ final class Turns {
      */
     @SuppressWarnings("ThreadPriorityCheck") // gives a second holder, if there is one, a chance to run
     void take(LockManager instance) {
-        LockRequest request = both.request().waitTime(both.fixture.patience().multipliedBy(10));
+        LockRequest request = both.request().waitTime(both.fixture.baseTimeout().multipliedBy(10));
         for (int attempt = 0; attempt < 3; attempt++) {
             try (Lease lease = instance.acquire(request)) {
                 long from = System.nanoTime();

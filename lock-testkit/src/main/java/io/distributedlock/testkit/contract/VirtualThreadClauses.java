@@ -75,7 +75,7 @@ abstract class VirtualThreadClauses extends ManagerClauses {
     }
 
     private void work(LockRequest own) {
-        LockRequest shared = both.request().waitTime(both.fixture.patience().multipliedBy(10));
+        LockRequest shared = both.request().waitTime(both.fixture.baseTimeout().multipliedBy(10));
         try (Lease lease = one.acquire(own);
                 Lease inner = one.acquire(own)) {
             assertThat(inner.fencingToken()).isEqualTo(lease.fencingToken());

@@ -92,7 +92,7 @@ abstract class WaitingClauses extends Clauses {
     @DisplayName("ends within its wait time when the store drops the holder without a notification")
     void endsWhenTheHolderIsDropped() throws Exception {
         scene.grant(one, scene.claim());
-        LockClaim waiter = scene.claim().withWaitTime(scene.fixture.patience());
+        LockClaim waiter = scene.claim().withWaitTime(scene.fixture.baseTimeout());
         CompletableFuture<Optional<LockGrant>> waiting = scene.queue(two, waiter);
 
         scene.fixture.expire(name);
@@ -106,7 +106,7 @@ abstract class WaitingClauses extends Clauses {
     void endsWhenAllIsLost() throws Exception {
         assumeTrue(scene.fixture.canLoseData(), "this store does not lose data");
         scene.grant(one, scene.claim());
-        LockClaim waiter = scene.claim().withWaitTime(scene.fixture.patience());
+        LockClaim waiter = scene.claim().withWaitTime(scene.fixture.baseTimeout());
         CompletableFuture<Optional<LockGrant>> waiting = scene.queue(two, waiter);
 
         scene.fixture.loseData();

@@ -32,13 +32,13 @@ final class BrokenFixture extends InMemoryFixture {
     }
 
     @Override
-    public Duration patience() {
+    public Duration baseTimeout() {
         return Duration.ofMillis(1500);
     }
 
     @Override
     public Duration timeout() {
-        return patience();
+        return baseTimeout();
     }
 
     @Override

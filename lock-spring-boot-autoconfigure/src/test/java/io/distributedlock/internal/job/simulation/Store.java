@@ -165,18 +165,18 @@ final class Store {
             }
 
             @Override
-            protected void call(String name, String other, String holder) {
+            protected void notifyWaiter(String name, String other, String holder) {
                 backends.get(other).notifyOf(holder);
             }
 
             private void notifyOf(String holder) {
                 if (!isCut()) {
-                    node.after(latency(), () -> look(holder));
+                    node.after(latency(), () -> pollNow(holder));
                 }
             }
 
             @Override
-            protected Duration pause(int place) {
+            protected Duration pollInterval(int place) {
                 return Duration.ofSeconds(2);
             }
 
