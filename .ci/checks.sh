@@ -1,5 +1,9 @@
-# Functions for .ci/run and .ci/install-servers. Most check the journal that tests write (see lock-test-report), so that
+# Functions for the scripts in this folder. Most check the journal that tests write (see lock-test-report), so that
 # no test or server drops out unnoticed. A journal line has four tab-separated fields: event, module, subject, detail.
+
+step() {
+  echo "== $(date +%T) $*"
+}
 
 fail() {
   echo "!! $*" >&2

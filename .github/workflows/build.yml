@@ -20,7 +20,7 @@ jobs:
       options: --init --shm-size=1g
     timeout-minutes: ${{ inputs.all && 150 || 90 }}
     steps:
-      - run: apt-get -q update && apt-get -q install -y --no-install-recommends bzip2 ca-certificates curl git procps unzip
+      - run: apt-get -q update && apt-get -q install -y --no-install-recommends bzip2 ca-certificates curl git gpg gpg-agent procps unzip zip
       - uses: actions/checkout@v5
         with:
           # The full history, which includes the commit of the released version.
