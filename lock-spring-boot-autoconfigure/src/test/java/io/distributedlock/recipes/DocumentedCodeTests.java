@@ -68,6 +68,16 @@ class DocumentedCodeTests {
                         .toList());
     }
 
+    @ParameterizedTest
+    @MethodSource("pages")
+    void examplesStartAtTheMarginAndCloseTheirBraces(Path page) throws IOException {
+        assertThat(examples(page)).allSatisfy(example -> {
+            assertThat(IMPORT.matcher(example).replaceAll("").replaceFirst("^\n+", ""))
+                    .doesNotStartWith(" ");
+            assertThat(example.replaceAll("[^{]", "")).as(example).hasSameSizeAs(example.replaceAll("[^}]", ""));
+        });
+    }
+
     private static Set<String> words(Pattern pattern, int group, String text) {
         return pattern.matcher(text).results().map(found -> found.group(group)).collect(toSet());
     }

@@ -11,7 +11,7 @@ class Checkout {
     @PostMapping("/orders/{id}/pay")
     @DistributedLock("order:#{#id}")
     public String pay(@PathVariable long id) throws InterruptedException {
-        Thread.sleep(10_000); // the work
+        Thread.sleep(30_000); // the work
         return "paid";
     }
 }

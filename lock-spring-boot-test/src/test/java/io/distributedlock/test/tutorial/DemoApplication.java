@@ -1,0 +1,7 @@
+package io.distributedlock.test.tutorial;
+
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+/** The application of docs/getting-started.md. */
+@SpringBootApplication
+class DemoApplication {}

@@ -1,0 +1,2 @@
+create table if not exists stock (sku varchar(20) primary key, amount int);
+merge into stock values ('tea', 7);
