@@ -375,6 +375,10 @@ class RedisClusterTests extends ClosingTests {
             assertThat(waiting).succeedsWithin(FAILOVER).matches(Optional::isPresent);
         }
         assertThat(limited.check().join().findings()).noneMatch(finding -> finding.contains("slots"));
+        // The default user has no password here, so a connection without credentials would work too.
+        assertThat(redis.masters())
+                .allSatisfy(master -> assertThat(at(master).clientList().lines())
+                        .anyMatch(client -> client.contains("user=" + user) && client.contains("cmd=eval")));
     }
 
     @Test
