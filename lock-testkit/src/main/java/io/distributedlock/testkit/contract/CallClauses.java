@@ -99,17 +99,17 @@ abstract class CallClauses extends ManagerClauses {
                 .mapToObj(i -> LockRequest.of(i + " of " + name).waitTime(Duration.ZERO))
                 .toList();
         try (LeaseGroup firstHalf = two.acquireAll(requests.subList(0, 6))) {
-            List<CompletableFuture<LeaseGroup>> calls = requests.stream()
-                    .map(request -> one.startCall(List.of(request)).granted())
-                    .toList();
+            List<CompletableFuture<Lease>> calls =
+                    requests.stream().map(one::acquireAsync).toList();
 
-            for (CompletableFuture<LeaseGroup> refused : calls.subList(0, 6)) {
+            for (CompletableFuture<Lease> refused : calls.subList(0, 6)) {
                 assertThatThrownBy(() -> refused.get(
                                 both.fixture.baseTimeout().multipliedBy(12).toNanos(), TimeUnit.NANOSECONDS))
                         .hasCauseInstanceOf(LockNotAcquiredException.class);
             }
-            for (CompletableFuture<LeaseGroup> granted : calls.subList(6, 12)) {
-                assertThat(both.resultOf(granted).leases().get(0).release()).isEqualTo(ReleaseOutcome.RELEASED);
+            for (CompletableFuture<Lease> granted : calls.subList(6, 12)) {
+                assertThat(both.resultOf(both.resultOf(granted).releaseAsync().toCompletableFuture()))
+                        .isEqualTo(ReleaseOutcome.RELEASED);
             }
             assertThat(firstHalf.leases()).allMatch(Lease::isHeld);
         }
