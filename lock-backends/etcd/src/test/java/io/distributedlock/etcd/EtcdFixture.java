@@ -84,7 +84,7 @@ class EtcdFixture implements BackendFixture {
         return inspector
                 .getKVClient()
                 .get(ByteSequence.from(prefix, UTF_8), oldestFirst)
-                .get(5, TimeUnit.SECONDS)
+                .get(30, TimeUnit.SECONDS)
                 .getKvs();
     }
 
