@@ -160,7 +160,7 @@ class OutageTests extends EngineFixture {
 
     @Test
     void lookupFromBeforeTheOutageDoesNotEndIt() {
-        try (Lease held = other.acquire(order.leaseTime(ofMinutes(5)))) {
+        try (Lease held = other.acquireAsync(order.leaseTime(ofMinutes(5))).join()) {
             backend.line = Line.UNRESPONSIVE;
             call(order.waitTime(ofSeconds(10)));
             backend.line = Line.UP;

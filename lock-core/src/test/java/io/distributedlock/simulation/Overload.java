@@ -79,6 +79,7 @@ final class Overload extends ForwardingLockBackend {
             simulation.scheduler.after(simulation.dice.nextLong(8 * SECONDS), () -> {
                 simulation.history.add("", "FAULT long outage at %s", host);
                 outageBegan = now();
+                failingSince = NEVER; // a lookup may have ended an earlier outage
                 host.link.partition(CALLS * CALL_INTERVAL);
                 host.after(0, () -> call(engine));
             });
