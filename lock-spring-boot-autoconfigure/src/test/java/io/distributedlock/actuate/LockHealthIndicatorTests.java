@@ -67,7 +67,7 @@ class LockHealthIndicatorTests {
         assertThat(health.getDetails())
                 .containsExactly(
                         entry("backend", backend.description()),
-                        entry("error", "java.io.IOException: Injected: CHECK was not sent"));
+                        entry("error", "java.net.SocketException: Injected: CHECK was not sent"));
     }
 
     @Test
