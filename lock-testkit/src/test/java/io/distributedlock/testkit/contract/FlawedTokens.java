@@ -1,5 +1,6 @@
 package io.distributedlock.testkit.contract;
 
+import io.distributedlock.LockMode;
 import io.distributedlock.spi.LockBackend;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
@@ -32,13 +33,18 @@ final class FlawedTokens {
         };
     }
 
+    /** Each range of an exclusive lock starts one above the previous one, however much time has passed in between. */
     static LockBackend rangesOverlap(LockBackend backend) {
+        Map<String, Long> starts = new ConcurrentHashMap<>();
         return new ForwardingBackend(backend) {
             @Override
             public CompletableFuture<Optional<LockGrant>> acquire(LockClaim claim) {
-                return super.acquire(claim.withTokens(1))
-                        .thenApply(granted -> granted.map(grant -> new LockGrant(
-                                claim, grant.token(), claim.tokens(), grant.validFromNanos(), grant.lease())));
+                if (claim.tokens() == 1 || claim.mode() != LockMode.EXCLUSIVE) {
+                    return super.acquire(claim);
+                }
+                return super.acquire(claim)
+                        .thenApply(granted -> granted.map(grant ->
+                                withToken(grant, starts.merge(claim.name(), grant.token(), (last, own) -> last + 1))));
             }
         };
     }
