@@ -48,6 +48,7 @@ record MariaDbBinary(Path install, Path server) implements DatabaseBinary {
                 install.toString(),
                 "--no-defaults",
                 "--datadir=" + process.data(),
+                temporaryFiles(process),
                 "--auth-root-authentication-method=normal",
                 "--skip-name-resolve",
                 NO_SYNC,
@@ -57,6 +58,7 @@ record MariaDbBinary(Path install, Path server) implements DatabaseBinary {
                 server.toString(),
                 "--no-defaults",
                 "--datadir=" + process.data(),
+                temporaryFiles(process),
                 "--bind-address=127.0.0.1",
                 "--port=" + process.port(),
                 "--socket=mariadb.sock",
@@ -72,5 +74,10 @@ record MariaDbBinary(Path install, Path server) implements DatabaseBinary {
                 .map(directory -> directory.resolve(program))
                 .filter(Files::isExecutable)
                 .findFirst();
+    }
+
+    /** A server that starts deletes the temporary tables in this directory, including those of other servers. */
+    private static String temporaryFiles(DatabaseProcess process) {
+        return "--tmpdir=" + process.data().getParent();
     }
 }

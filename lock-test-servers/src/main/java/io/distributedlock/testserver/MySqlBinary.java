@@ -67,6 +67,7 @@ record MySqlBinary(Path server) implements DatabaseBinary {
                 server.toString(),
                 "--no-defaults",
                 "--datadir=" + process.data(),
+                "--tmpdir=" + process.data().getParent(),
                 "--innodb-redo-log-capacity=8M",
                 "--sync-binlog=0"));
         command.addAll(List.of(options));
