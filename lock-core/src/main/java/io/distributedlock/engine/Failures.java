@@ -41,7 +41,7 @@ final class Failures {
             return "held by another caller";
         }
         if (lock.holders().isEmpty()) {
-            return "no holder at the moment, but other waiters came first";
+            return "no holder at the moment" + (lock.waiters().isEmpty() ? "" : ", but other waiters came first");
         }
         return heldBy(lock.holders().get(0));
     }

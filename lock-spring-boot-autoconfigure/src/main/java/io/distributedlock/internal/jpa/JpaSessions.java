@@ -62,7 +62,7 @@ public final class JpaSessions {
                         ClassUtils.forName(SESSION, loader).getMethod("getStatistics"),
                         ClassUtils.forName(STATISTICS, loader).getMethod("getEntityCount"));
             } catch (ReflectiveOperationException | LinkageError e) {
-                log.debug("Hibernate is not available, so stale entities are not detected: {}", e.toString());
+                log.trace("Hibernate is not available, so stale entities are not detected: {}", e.toString());
                 return null;
             }
         }
