@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.distributedlock.testserver.MariaDbServerExtension;
 import io.distributedlock.testserver.PostgresServerExtension;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -12,6 +13,7 @@ import org.springframework.transaction.TransactionDefinition;
 
 /** Makes holders overlap on purpose, to show which statement orders lose updates. */
 @Tag("faults")
+@Timeout(600) // thousands of transactions
 class LostUpdateTests {
 
     @RegisterExtension
