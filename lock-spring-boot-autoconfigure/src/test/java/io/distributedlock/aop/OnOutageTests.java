@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import reactor.core.publisher.Mono;
 
+@SuppressWarnings("this-escape") // the listener is created only when a test runs
 public class OnOutageTests {
 
     static class Catalog {
