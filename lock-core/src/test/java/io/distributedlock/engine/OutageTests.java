@@ -173,6 +173,20 @@ class OutageTests extends EngineFixture {
         }
     }
 
+    /** Seed 9002382 of the simulation. */
+    @Test
+    void knowingThatThisInstanceHeldTheLockDoesNotEndTheOutage() {
+        Lease held = engine.acquireAsync(order.leaseTime(ofMinutes(1))).join();
+        traffic(Line.UNRESPONSIVE, 1);
+        call(order.waitTime(ofSeconds(10)));
+        traffic(Line.UNRESPONSIVE, 9);
+        time.pass(ofMillis(500));
+        held.releaseAsync();
+        time.pass(ofMillis(600));
+
+        assertThat(refusal().isOutage()).isTrue();
+    }
+
     @Test
     void burstAfterAnUnnoticedRecoveryIsNotRefused() {
         traffic(Line.DOWN, 12);
