@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.jetbrains.lincheck.Lincheck;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -101,10 +100,8 @@ class LocalHandOffRaceTests {
         require(call.isDone() && !call.isCompletedExceptionally(), "a caller was never served, or failed");
     }
 
-    /** Warms up without Lincheck, whose limit of 30 s per run a busy machine could spend on class loading. */
     private static void inManyInterleavings(Runnable race) {
-        race.run();
-        Lincheck.runConcurrentTest(INVOCATIONS, race);
+        Interleavings.explore(INVOCATIONS, race);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.distributedlock.spi.queue;
 import io.distributedlock.HolderInfo;
 import io.distributedlock.LockInfo;
 import io.distributedlock.engine.FrozenTime;
+import io.distributedlock.engine.Interleavings;
 import io.distributedlock.spi.BackendStatus;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
@@ -16,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import org.jetbrains.lincheck.Lincheck;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,9 +63,7 @@ class AskingClaimRaceTests {
     @ParameterizedTest(name = "{0} and {1}, request under way: {2}")
     @MethodSource("pairs")
     void theCallerAndTheStoreAgreeOnTheOutcome(Event first, Event second, boolean underWay) {
-        Runnable race = () -> new Store(new AtomicLong()).race(first, second, underWay);
-        race.run(); // loads the classes, which would count against Lincheck's time limit
-        Lincheck.runConcurrentTest(INVOCATIONS, race);
+        Interleavings.explore(INVOCATIONS, () -> new Store(new AtomicLong()).race(first, second, underWay));
     }
 
     private static void require(boolean condition, String failure) {

@@ -1,0 +1,29 @@
+package io.distributedlock.engine;
+
+import org.jetbrains.lincheck.Lincheck;
+import org.jetbrains.lincheck.LincheckAssertionError;
+
+/** Runs a race in many reproducible interleavings, on a machine that may be busy. */
+public final class Interleavings {
+
+    /** The whole message if one run exceeds 30 s. A deadlock that Lincheck finds is reported with its interleaving. */
+    private static final String TIMEOUT = "= Concurrent test has hung =";
+
+    private Interleavings() {}
+
+    /**
+     * Loading and instrumenting classes counts against the time limit of the first run, which cannot be configured. The
+     * interleavings are the same in each attempt, so a real hang also fails the second one.
+     */
+    public static void explore(int invocations, Runnable race) {
+        race.run();
+        try {
+            Lincheck.runConcurrentTest(invocations, race);
+        } catch (LincheckAssertionError e) {
+            if (!TIMEOUT.equals(String.valueOf(e.getMessage()).strip())) {
+                throw e;
+            }
+            Lincheck.runConcurrentTest(invocations, race);
+        }
+    }
+}
