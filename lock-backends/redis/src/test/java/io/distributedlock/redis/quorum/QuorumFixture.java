@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -73,10 +74,17 @@ final class QuorumFixture implements BackendFixture {
         return two;
     }
 
+    /** Removes only the present holders: a waiter may win its majority before the last node is reached. */
     @Override
     public void expire(String name) {
         awaitAllReplies();
-        nodes.forEach(node -> node.commands().del(node.keys.lock(name)));
+        List<String> entries = nodes.stream()
+                .flatMap(node -> node.commands().zrange(node.keys.lock(name), 0, -1).stream())
+                .toList();
+        entries.stream()
+                .distinct()
+                .filter(entry -> Collections.frequency(entries, entry) > nodes.size() / 2)
+                .forEach(held -> nodes.forEach(node -> node.commands().zrem(node.keys.lock(name), held)));
     }
 
     /** A call returns when a majority has replied, so its requests may still be pending on the other nodes. */
