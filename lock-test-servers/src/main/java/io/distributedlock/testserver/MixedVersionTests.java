@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Two processes share a store. One of them runs the released version, if {@code lock.released} names the folder
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("faults")
 @Tag("released")
+@ResourceLock(ChildJvm.SEVERAL)
 public interface MixedVersionTests {
 
     /** Longer than the test's own timeout, which expires first. */

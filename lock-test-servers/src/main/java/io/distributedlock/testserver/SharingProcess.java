@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -22,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 public final class SharingProcess {
 
     private static final Duration LONG = Duration.ofMinutes(1);
+    private static final int CONNECTION_ATTEMPTS = 5;
 
     private enum Kind {
         EXCLUSIVE(LockMode.EXCLUSIVE, 0),
@@ -72,10 +74,25 @@ public final class SharingProcess {
         BufferedReader test = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         String task = test.readLine();
         try (backend) {
+            connect(backend);
             if ("notes".equals(task)) {
                 new SharingProcess(backend).exchangeNotes(test);
             } else {
                 new SharingProcess(backend).hold(test);
+            }
+        }
+    }
+
+    /** On a busy machine, a new JVM can spend the whole connection timeout on loading the client's classes. */
+    private static void connect(LockBackend backend) throws Exception {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                backend.inspect("connect").get(LONG.toSeconds(), TimeUnit.SECONDS);
+                return;
+            } catch (ExecutionException e) {
+                if (attempt == CONNECTION_ATTEMPTS) {
+                    throw e;
+                }
             }
         }
     }

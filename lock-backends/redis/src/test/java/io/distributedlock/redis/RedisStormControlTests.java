@@ -3,6 +3,7 @@ package io.distributedlock.redis;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.distributedlock.testserver.ChildJvm;
 import io.distributedlock.testserver.storm.Store;
 import io.distributedlock.testserver.storm.Storm;
 import java.nio.file.Path;
@@ -12,9 +13,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** The control run, which proves that a storm can fail. */
 @Tag("faults")
+@ResourceLock(ChildJvm.SEVERAL)
 class RedisStormControlTests extends AbstractRedisTests {
 
     @Test
