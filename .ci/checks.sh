@@ -34,6 +34,12 @@ expect_tests() { # JOURNAL PATTERN,...
   done
 }
 
+# For tests that may be in lock-core, which writes no journal.
+expect_report() { # MODULE CLASS
+  grep -q -s -E '<testsuite .* tests="[1-9]' "$1"/target/surefire-reports/TEST-*."$2".xml ||
+    fail "No test of $2 ran. If it was renamed, rename it in .ci/run, too."
+}
+
 # The applications in .ci/smoke have only the published jars, so they write no journal.
 expect_smoke_tests() { # BOOT-VERSION CLASS,...
   local class classes cases
