@@ -4,10 +4,6 @@ import io.distributedlock.testserver.MariaDbServerExtension;
 import io.distributedlock.testserver.MixedVersionTests;
 import io.distributedlock.testserver.MySqlServerExtension;
 import io.distributedlock.testserver.PostgresServerExtension;
-import java.sql.SQLException;
-import org.h2.tools.Server;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -75,21 +71,12 @@ class DatabaseMixedVersionTests {
     @Nested
     class OnH2 extends Contract {
 
-        private static Server server;
-
-        @BeforeAll
-        static void start() throws SQLException {
-            server = Server.createTcpServer("-tcpPort", "0", "-ifNotExists").start();
-        }
-
-        @AfterAll
-        static void stop() {
-            server.stop();
-        }
+        @RegisterExtension
+        static final H2ServerExtension h2 = new H2ServerExtension();
 
         @Override
         TestDatabase database() {
-            return new TestDatabase("jdbc:h2:tcp://127.0.0.1:" + server.getPort() + "/mem:mixed;DB_CLOSE_DELAY=-1");
+            return new TestDatabase(h2.url("mixed"));
         }
     }
 }

@@ -6,10 +6,7 @@ import io.distributedlock.testserver.PostgresServerExtension;
 import io.distributedlock.testserver.storm.Store;
 import io.distributedlock.testserver.storm.StormProcess;
 import io.distributedlock.testserver.storm.StormTests;
-import java.sql.SQLException;
 import java.util.UUID;
-import org.h2.tools.Server;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -82,20 +79,12 @@ class DatabaseStormTests {
     @Nested
     class OnH2 extends Contract {
 
-        private final Server server;
-
-        OnH2() throws SQLException {
-            server = Server.createTcpServer("-tcpPort", "0", "-ifNotExists").start();
-        }
-
-        @AfterEach
-        void stop() {
-            server.stop();
-        }
+        @RegisterExtension
+        static final H2ServerExtension h2 = new H2ServerExtension();
 
         @Override
         public Store store() {
-            return at("jdbc:h2:tcp://127.0.0.1:" + server.getPort() + "/mem:storm;DB_CLOSE_DELAY=-1");
+            return at(h2.url("storm-" + UUID.randomUUID()));
         }
     }
 }

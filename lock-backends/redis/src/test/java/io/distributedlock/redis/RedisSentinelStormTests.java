@@ -2,9 +2,7 @@ package io.distributedlock.redis;
 
 import io.distributedlock.testserver.RedisSentinelExtension;
 import io.distributedlock.testserver.storm.Store;
-import io.distributedlock.testserver.storm.StormProcess;
 import io.distributedlock.testserver.storm.StormTests;
-import io.lettuce.core.RedisURI;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -19,9 +17,7 @@ class RedisSentinelStormTests extends ClosingTests implements StormTests {
 
     /** @param arguments URL of the Sentinels, namespace */
     public static void main(String[] arguments) throws Exception {
-        StormProcess.run(RedisLockBackend.builder(RedisURI.create(arguments[0]))
-                .namespace(arguments[1])
-                .build());
+        RedisStormTests.main(arguments);
     }
 
     @Override
