@@ -24,14 +24,13 @@ final class Jars {
                     "Name the folder with the released version's jars: -Dlock.released=\"$(.ci/released-jars)\"");
         }
         try (Stream<Path> files = Files.list(Path.of(folder))) {
-            return files.filter(jar -> !jar.getFileName().toString().startsWith("lock-test-"))
-                    .toList();
+            return files.filter(Jars::isPublished).toList();
         }
     }
 
     /** Returns the jars that this build will publish. */
     static List<Path> built() {
-        return classPath(Jars::isOurs);
+        return classPath(jar -> isOurs(jar) && isPublished(jar));
     }
 
     /** Returns the rest of the class path, which both versions run with. */
@@ -44,6 +43,10 @@ final class Jars {
                 .map(Path::of)
                 .filter(wanted)
                 .toList();
+    }
+
+    private static boolean isPublished(Path jar) {
+        return !jar.getFileName().toString().startsWith("lock-test-");
     }
 
     private static boolean isOurs(Path jar) {
