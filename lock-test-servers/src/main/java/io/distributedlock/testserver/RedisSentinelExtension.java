@@ -123,17 +123,26 @@ public final class RedisSentinelExtension extends RedisGroup {
      */
     public void failOver() throws IOException {
         int former = awaitPrimary(SERVERS - 1);
-        // The command is rejected until the Sentinel knows a suitable replica.
-        await("start of a failover")
-                .atMost(FORM_TIMEOUT.multipliedBy(2))
-                .until(() -> sentinels().get(0).run("SENTINEL FAILOVER main"), "+OK"::equals);
         int promoted = await("failover")
-                .atMost(FORM_TIMEOUT.multipliedBy(2))
+                .atMost(FORM_TIMEOUT.multipliedBy(6))
                 .ignoreExceptionsInstanceOf(IOException.class)
-                .until(() -> primary(0), number -> number >= 0 && number != former);
+                .until(() -> requestFailoverFrom(former), number -> number >= 0 && number != former);
         // The Sentinels would do this, but only after 8 s.
         servers.get(former).run("REPLICAOF 127.0.0.1 " + servers.get(promoted).port());
         awaitPrimary(SERVERS - 1);
+    }
+
+    /**
+     * A Sentinel rejects the request during a failover and without a suitable replica, and may abort an accepted one.
+     *
+     * @return the primary before the request
+     */
+    private int requestFailoverFrom(int former) throws IOException {
+        int present = primary(0);
+        if (present == former) {
+            sentinels().get(0).run("SENTINEL FAILOVER main");
+        }
+        return present;
     }
 
     private List<RedisServerProcess> sentinels() {
