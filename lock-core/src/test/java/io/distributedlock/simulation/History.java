@@ -3,7 +3,6 @@ package io.distributedlock.simulation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -57,9 +56,8 @@ final class History {
         });
     }
 
-    /** Returns a hash of the events, which is equal for identical runs. */
-    int fingerprint() {
-        return Objects.hash(events.stream().map(Event::toString).toArray());
+    List<String> lines() {
+        return events.stream().map(Event::toString).toList();
     }
 
     long count(String formatPart) {

@@ -2,8 +2,13 @@ package io.distributedlock.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
+import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
+import java.util.List;
 import java.util.function.LongFunction;
+import org.slf4j.LoggerFactory;
+import org.slf4j.helpers.SubstituteLogger;
 
 /**
  * Runs the seeds of one simulation.
@@ -28,8 +33,16 @@ record Seeds(LongFunction<Simulation> simulation, String command) {
     }
 
     void checkIsRepeatable(long seed) {
-        assertThat(simulation.apply(seed).history.fingerprint())
-                .as("seed %d", seed)
-                .isEqualTo(simulation.apply(seed).history.fingerprint());
+        // While a concurrent test initializes SLF4J, debug logging seems to be on, and the engine looks up holders for
+        // it.
+        await().pollDelay(Duration.ZERO)
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> !(LoggerFactory.getLogger("io.distributedlock") instanceof SubstituteLogger));
+        List<String> first = simulation.apply(seed).history.lines();
+        List<String> second = simulation.apply(seed).history.lines();
+        for (int i = 0; i < Math.min(first.size(), second.size()); i++) {
+            assertThat(second.get(i)).as("event %d of seed %d", i, seed).isEqualTo(first.get(i));
+        }
+        assertThat(second).hasSameSizeAs(first);
     }
 }
