@@ -51,8 +51,8 @@ final class Outage {
         }
     }
 
-    synchronized long failingSince() {
-        return failingSince;
+    synchronized long lastFailure() {
+        return lastFailure;
     }
 
     synchronized boolean isStale(long now) {

@@ -14,6 +14,7 @@ import io.distributedlock.engine.SwitchableBackend.Line;
 import io.distributedlock.internal.lease.EngineDiagnostics;
 import io.distributedlock.internal.lease.EngineWiring;
 import io.distributedlock.spi.support.Causes;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -170,6 +171,24 @@ class OutageTests extends EngineFixture {
             time.pass(ofMillis(400));
 
             assertThat(engine.waitingCallCount()).isLessThanOrEqualTo(16);
+        }
+    }
+
+    /** Seed 10012019 of the simulation. */
+    @Test
+    void lookupBetweenTwoFailuresDoesNotEndTheOutage() {
+        try (Lease held = other.acquireAsync(order.leaseTime(ofMinutes(5))).join()) {
+            backend.line = Line.UNRESPONSIVE;
+            call(order.waitTime(ofSeconds(20)));
+            traffic(Line.DOWN, 18);
+            backend.line = Line.UNRESPONSIVE;
+            time.pass(ofSeconds(1).minusNanos(1));
+            backend.line = Line.UP; // only for the lookup, one second before the first call's deadline
+            time.pass(Duration.ofNanos(1));
+
+            traffic(Line.DOWN, 2);
+
+            assertThat(refusal().isOutage()).isTrue();
         }
     }
 
