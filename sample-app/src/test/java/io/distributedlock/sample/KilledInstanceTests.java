@@ -27,10 +27,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The first instance hosts the shared lock store and database, and is killed in the middle of a payment. */
 @Tag("faults")
-@Timeout(value = 5, unit = TimeUnit.MINUTES) // starts three instances
+@Timeout(value = 10, unit = TimeUnit.MINUTES) // starts three instances
 class KilledInstanceTests {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
 
     @TempDir
     private Path data;
@@ -84,6 +85,7 @@ class KilledInstanceTests {
         Shopper atTheFirst = new Shopper(port);
         Process first = startProcess(port, session, cron, "sample.reminder-takes=6s");
         try {
+            awaitOpen(atTheFirst);
             String checkpoint = await().atMost(TIMEOUT)
                     .ignoreExceptions()
                     .until(() -> checkpoint(atTheFirst), text -> !text.isEmpty());
@@ -135,7 +137,7 @@ class KilledInstanceTests {
     }
 
     private static void awaitOpen(Shopper shopper) {
-        await().atMost(TIMEOUT)
+        await().atMost(START_TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> !shopper.get("/orders").isEmpty());
     }

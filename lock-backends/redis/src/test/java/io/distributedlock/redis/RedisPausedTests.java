@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 
 /** A server that is paused, and runs the buffered commands when it resumes. */
 class RedisPausedTests extends AbstractRedisTests {
@@ -122,6 +124,7 @@ class RedisPausedTests extends AbstractRedisTests {
 
     @Test
     @Tag("faults")
+    @ResourceLock(Resources.GLOBAL) // the renewal needs the CPU time that 20,000 calls leave
     void leasesAndThousandsOfWaitersOutliveAPause() {
         RedisLockBackend usual = closedAfterTheTest(redis.backend());
         try (LockEngine engine = LockEngine.builder(usual).build()) {
