@@ -62,18 +62,33 @@ final class Outages {
     /** Called when the store has granted a claim, or reported that others hold the lock. */
     void succeeded(String name) {
         if (!byShard.isEmpty()) {
-            end(shardOf(name));
-            end(WHOLE_STORE);
+            recovered(name, clock.nanos());
         }
     }
 
-    private void end(String shard) {
+    /**
+     * Called when a wait ends that a lookup explains. That can be seconds after the lookup, so the store may be failing again.
+     *
+     * @param sent when the lookup was sent, on the monotonic clock
+     */
+    void lookupSucceeded(String name, long sent) {
+        Outage outage = of(name);
+        if (outage != null && sent - outage.lastFailure() >= 0) {
+            recovered(name, sent);
+        }
+    }
+
+    private void recovered(String name, long at) {
+        end(shardOf(name), at);
+        end(WHOLE_STORE, at);
+    }
+
+    private void end(String shard, long at) {
         Outage ended = byShard.remove(shard);
         if (ended != null) {
-            long now = clock.nanos();
-            lastRecovery = now;
+            lastRecovery = at;
             if (ended.isLogged()) {
-                log.info("{} has recovered {}", describe(shard), ended.summary(now));
+                log.info("{} has recovered {}", describe(shard), ended.summary(at));
             }
         }
     }

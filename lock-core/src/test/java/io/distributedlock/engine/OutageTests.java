@@ -182,14 +182,35 @@ class OutageTests extends EngineFixture {
             call(order.waitTime(ofSeconds(20)));
             traffic(Line.DOWN, 18);
             backend.line = Line.UNRESPONSIVE;
-            time.pass(ofSeconds(1).minusNanos(1));
-            backend.line = Line.UP; // only for the lookup, one second before the first call's deadline
-            time.pass(Duration.ofNanos(1));
+            answerOnlyTheLookupIn(ofSeconds(1));
 
             traffic(Line.DOWN, 2);
 
             assertThat(refusal().isOutage()).isTrue();
         }
+    }
+
+    /** Seed 11007992 of the simulation. */
+    @Test
+    void outageThatBeginsRightAfterALookupCountsFromItsFirstCall() {
+        try (Lease held = other.acquireAsync(order.leaseTime(ofMinutes(5))).join()) {
+            backend.line = Line.UNRESPONSIVE;
+            call(order.waitTime(ofSeconds(10)));
+            traffic(Line.DOWN, 1);
+            answerOnlyTheLookupIn(ofSeconds(8));
+
+            traffic(Line.UNRESPONSIVE, 10);
+            time.pass(ofMillis(500));
+
+            assertThat(refusal().isOutage()).isTrue();
+        }
+    }
+
+    /** A caller looks up the holder one second before its deadline. */
+    private void answerOnlyTheLookupIn(Duration delay) {
+        time.pass(delay.minusNanos(1));
+        backend.line = Line.UP;
+        time.pass(Duration.ofNanos(1));
     }
 
     /** Seed 9002382 of the simulation. */

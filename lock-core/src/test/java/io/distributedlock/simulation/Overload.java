@@ -164,8 +164,10 @@ final class Overload extends ForwardingLockBackend {
 
     @Override
     public CompletableFuture<LockInfo> inspect(String name) {
+        long sent = now();
         return super.inspect(name).thenApply(lock -> {
             lastLookup = now();
+            lastRecovery = Math.max(lastRecovery, sent); // earlier requests may belong to an outage that has ended
             return lock;
         });
     }
