@@ -142,6 +142,7 @@ class RedisHandOffTests extends AbstractRedisTests {
         });
         redis.commands().publish(two.channel, "look " + waiter.holder() + " 0");
         await().until(() -> redis.stored.isQueued(waiter));
+        two.scripts.inspect("a").join(); // follows the reply that queued the waiter again
 
         // After a backward step, the time of the hand-off is later than that of the last reply.
         String[] field = handOff.join().split(" ", -1);
