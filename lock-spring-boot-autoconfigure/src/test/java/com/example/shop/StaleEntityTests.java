@@ -22,6 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -50,6 +51,7 @@ import org.springframework.web.context.WebApplicationContext;
 /** Entities that were loaded before the lock. Outside the library's packages, because the warning names the caller. */
 @ExtendWith(OutputCaptureExtension.class)
 @Isolated
+@Tag("integrations")
 class StaleEntityTests {
 
     private static final String WARNING = " requested a lock while its JPA session already held entities";

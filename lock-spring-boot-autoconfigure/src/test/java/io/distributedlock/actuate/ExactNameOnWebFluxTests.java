@@ -1,5 +1,6 @@
 package io.distributedlock.actuate;
 
+import org.junit.jupiter.api.Tag;
 import org.springframework.test.context.TestPropertySource;
 
 /** Uses a separate management port, whose context inherits the application's web filters. */
@@ -10,4 +11,5 @@ import org.springframework.test.context.TestPropertySource;
             "management.server.address=127.0.0.1",
             "management.endpoints.jmx.domain=webflux"
         })
+@Tag("integrations")
 class ExactNameOnWebFluxTests extends ExactNameContract {}

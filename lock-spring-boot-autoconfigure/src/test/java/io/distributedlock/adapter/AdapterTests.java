@@ -21,9 +21,11 @@ import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.integration.support.locks.LockRegistry;
 
+@Tag("integrations")
 class AdapterTests {
 
     private final FaultyLockBackend store = new FaultyLockBackend(new InMemoryLockBackend());

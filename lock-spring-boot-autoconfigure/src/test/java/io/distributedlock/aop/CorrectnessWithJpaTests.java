@@ -17,6 +17,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.PersistenceContext;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -39,6 +40,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** The fence and JPA share a transaction and its connection. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("integrations")
 class CorrectnessWithJpaTests {
 
     @Entity(name = "Article")

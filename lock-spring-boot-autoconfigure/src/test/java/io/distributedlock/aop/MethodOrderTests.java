@@ -27,6 +27,7 @@ import org.aspectj.lang.ProceedingJoinPoint;
 import org.aspectj.lang.annotation.Around;
 import org.aspectj.lang.annotation.Aspect;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +64,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** The order in which lock, transaction, fence and other advice begin and end. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("integrations")
 class MethodOrderTests {
 
     /** Records the steps of a call. */

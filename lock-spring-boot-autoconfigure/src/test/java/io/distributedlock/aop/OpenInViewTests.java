@@ -7,6 +7,7 @@ import io.distributedlock.annotation.Guarantee;
 import io.distributedlock.autoconfigure.FencingJdbcAutoConfiguration;
 import io.distributedlock.autoconfigure.InMemoryLockAutoConfiguration;
 import io.distributedlock.autoconfigure.LockAutoConfiguration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -24,6 +25,7 @@ import org.springframework.transaction.annotation.Transactional;
 /** A fence cannot protect entities that the web request has already loaded. */
 @ExtendWith(OutputCaptureExtension.class)
 @Isolated
+@Tag("integrations")
 class OpenInViewTests {
 
     private static final String WARNING = "JPA does not reload entities that the same web request has already loaded";

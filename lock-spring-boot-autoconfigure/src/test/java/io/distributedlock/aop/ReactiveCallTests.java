@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -35,6 +36,7 @@ import reactor.test.StepVerifier;
 
 /** A method that returns a stream holds its lock from the grant to the end of each subscription. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("integrations")
 class ReactiveCallTests {
 
     private static final Duration SOON = Duration.ofSeconds(30);

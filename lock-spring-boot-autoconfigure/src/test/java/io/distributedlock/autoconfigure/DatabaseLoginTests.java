@@ -21,6 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -38,6 +39,7 @@ import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 /** Lock connections pass the same credentials and TLS settings to the driver as the pool does. */
 @ExtendWith(OutputCaptureExtension.class)
 @Isolated("Captures the output, and sets a system property")
+@Tag("integrations")
 class DatabaseLoginTests {
 
     private static final String LEGACY_OVERRIDE = "com.zaxxer.hikari.legacy.supportUserPassDataSourceOverride";

@@ -6,6 +6,7 @@ import io.distributedlock.annotation.LockClient;
 import io.distributedlock.spi.LockBackend;
 import io.etcd.jetcd.Client;
 import org.assertj.core.util.Throwables;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,6 +17,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
+@Tag("integrations")
 class EtcdLockAutoConfigurationTests {
 
     private final ApplicationContextRunner application = new ApplicationContextRunner()

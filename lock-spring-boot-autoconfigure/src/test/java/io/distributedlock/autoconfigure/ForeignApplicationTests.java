@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -22,6 +23,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 /** The library must not change an application that uses no locks. */
 @ExtendWith(OutputCaptureExtension.class)
 @Isolated
+@Tag("integrations")
 class ForeignApplicationTests {
 
     private static final String OURS =

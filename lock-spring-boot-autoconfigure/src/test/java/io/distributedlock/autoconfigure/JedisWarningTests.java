@@ -2,6 +2,7 @@ package io.distributedlock.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -20,6 +21,7 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 /** Uses in-memory locks, since the starter includes Lettuce with any backend. Nothing connects to Redis. */
 @ExtendWith(OutputCaptureExtension.class)
 @Isolated("Captures the output")
+@Tag("integrations")
 class JedisWarningTests {
 
     private static final String FIX = "spring.data.redis.client-type=jedis";

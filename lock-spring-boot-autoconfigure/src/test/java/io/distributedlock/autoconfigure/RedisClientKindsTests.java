@@ -5,6 +5,7 @@ import static org.mockito.Mockito.mock;
 
 import io.distributedlock.spi.LockBackend;
 import io.lettuce.core.RedisClient;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -25,6 +26,7 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 import redis.clients.jedis.UnifiedJedis;
 
 /** Checks which Redis address the locks would use, without running a server. */
+@Tag("integrations")
 class RedisClientKindsTests {
 
     private final ApplicationContextRunner application = new ApplicationContextRunner()

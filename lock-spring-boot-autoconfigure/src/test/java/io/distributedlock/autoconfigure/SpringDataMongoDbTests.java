@@ -18,6 +18,7 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -46,6 +47,7 @@ import org.springframework.data.mongodb.core.SimpleReactiveMongoDatabaseFactory;
  */
 @ExtendWith(OutputCaptureExtension.class)
 @Isolated("captures the output of the JVM")
+@Tag("integrations")
 class SpringDataMongoDbTests {
 
     private static final List<Socket> reserved = new ArrayList<>();

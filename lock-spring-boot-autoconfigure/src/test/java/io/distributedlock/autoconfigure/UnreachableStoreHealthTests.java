@@ -20,6 +20,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /** The application starts while its store is unreachable, and the health details name the address. */
 @Timeout(60)
+@Tag("integrations")
 class UnreachableStoreHealthTests {
 
     private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()

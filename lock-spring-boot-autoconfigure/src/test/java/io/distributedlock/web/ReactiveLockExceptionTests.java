@@ -4,6 +4,7 @@ import io.distributedlock.LockNotAcquiredException;
 import io.distributedlock.autoconfigure.FencingWebFluxAutoConfiguration;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ReactiveWebApplicationContextRunner;
@@ -30,6 +31,7 @@ import org.springframework.web.server.WebExceptionHandler;
 import reactor.core.publisher.Mono;
 import reactor.util.retry.Retry;
 
+@Tag("integrations")
 class ReactiveLockExceptionTests {
 
     @RestController

@@ -6,11 +6,13 @@ import io.distributedlock.annotation.DistributedLock
 import kotlinx.coroutines.delay
 import kotlinx.coroutines.runBlocking
 import org.assertj.core.api.Assertions.assertThat
+import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
 import org.springframework.beans.factory.annotation.Autowired
 import org.springframework.transaction.annotation.Transactional
 
 /** A coroutine's transaction is reactive, so a note cannot be deferred until its commit. */
+@Tag("integrations")
 class CoroutineNoteTests {
 
     open class Pages {

@@ -6,8 +6,10 @@ import io.distributedlock.annotation.OnOutage
 import kotlinx.coroutines.delay
 import kotlinx.coroutines.runBlocking
 import org.assertj.core.api.Assertions.assertThat
+import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
 
+@Tag("integrations")
 class CoroutineOutageTests {
 
     open class Catalog {

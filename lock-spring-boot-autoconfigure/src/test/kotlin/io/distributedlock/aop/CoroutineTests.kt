@@ -34,6 +34,7 @@ import kotlinx.coroutines.withContext
 import org.assertj.core.api.Assertions.assertThat
 import org.assertj.core.api.Assertions.assertThatThrownBy
 import org.awaitility.Awaitility.await
+import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.parallel.Execution
 import org.junit.jupiter.api.parallel.ExecutionMode
@@ -42,6 +43,7 @@ import org.springframework.beans.factory.annotation.Autowired
 
 /** A suspend function or flow holds its lock until its coroutine has ended. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("integrations")
 class CoroutineTests {
 
     open class Stock {

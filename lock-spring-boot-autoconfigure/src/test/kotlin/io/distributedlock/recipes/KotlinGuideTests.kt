@@ -6,10 +6,12 @@ import io.distributedlock.Locking
 import io.distributedlock.annotation.DistributedLock
 import org.assertj.core.api.Assertions.assertThat
 import org.assertj.core.api.Assertions.assertThatThrownBy
+import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
 import java.io.IOException
 
 /** The Kotlin examples of the guide. */
+@Tag("integrations")
 class KotlinGuideTests {
 
     open class Payments(private val locks: LockManager) {

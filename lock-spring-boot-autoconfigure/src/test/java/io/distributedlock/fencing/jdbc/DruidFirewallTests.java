@@ -28,6 +28,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The fence's statements pass through the application's pool, and so through Druid's SQL firewall. */
+@Tag("integrations")
 class DruidFirewallTests {
 
     abstract static class Contract {

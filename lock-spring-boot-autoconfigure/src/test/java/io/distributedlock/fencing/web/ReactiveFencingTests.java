@@ -11,6 +11,7 @@ import io.distributedlock.fencing.StaleTokenException;
 import io.distributedlock.memory.InMemoryLockBackend;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ import org.springframework.web.reactive.function.client.ExchangeFilterFunction;
 import reactor.core.publisher.Mono;
 
 /** Like {@link FencedServiceTests}, with WebFlux and a {@code WebClient}. */
+@Tag("integrations")
 class ReactiveFencingTests {
 
     @RestController

@@ -2,6 +2,7 @@ package io.distributedlock.aop.declaration
 
 import io.distributedlock.Locking
 import io.distributedlock.annotation.DistributedLock
+import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.parallel.Isolated
 import org.assertj.core.api.Assertions.assertThat
 import org.assertj.core.api.Assertions.assertThatIllegalArgumentException
@@ -23,6 +24,7 @@ data class Order(val id: OrderId, val customer: String)
 
 /** Kotlin boxes value classes only in some contexts. The lock is the same in all of them. */
 @Isolated
+@Tag("integrations")
 class KotlinKeyTests {
 
     open class Orders : Locking.LockProbe() {

@@ -10,12 +10,14 @@ import java.util.concurrent.atomic.AtomicInteger
 import kotlinx.coroutines.delay
 import org.assertj.core.api.Assertions.assertThat
 import org.awaitility.Awaitility.await
+import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
 import org.springframework.context.annotation.Configuration
 import org.springframework.scheduling.annotation.EnableScheduling
 import org.springframework.scheduling.annotation.Scheduled
 
 /** A scheduled coroutine is a run like any other, and ends when the coroutine does. */
+@Tag("integrations")
 class SuspendedJobTests {
 
     @Configuration(proxyBeanMethods = false)
