@@ -57,6 +57,9 @@ final class Overload extends ForwardingLockBackend {
     private long failingSince = NEVER;
     private int intervalsOverTheLimit;
 
+    /** All calls may wait for a warm-up, such as that of a quorum whose nodes have just restarted. */
+    private boolean isWarmingUp;
+
     Overload(LockBackend backend, Host host, Simulation simulation) {
         this.backend = backend;
         this.host = host;
@@ -112,7 +115,8 @@ final class Overload extends ForwardingLockBackend {
                 .limit(Math.max(0, calls.size() - 2))
                 .filter(call -> !call.isDone())
                 .count();
-        intervalsOverTheLimit = isLong && waiting > MAX_WAITING_IN_OUTAGE ? intervalsOverTheLimit + 1 : 0;
+        boolean isOverTheLimit = isLong && !isWarmingUp && waiting > MAX_WAITING_IN_OUTAGE;
+        intervalsOverTheLimit = isOverTheLimit ? intervalsOverTheLimit + 1 : 0;
         if (intervalsOverTheLimit > GRACE_INTERVALS) {
             simulation.history.violation("", "%d calls of %s still wait during a long outage", waiting, host);
         }
@@ -141,6 +145,12 @@ final class Overload extends ForwardingLockBackend {
     @Override
     protected LockBackend delegate() {
         return backend;
+    }
+
+    @Override
+    public CompletableFuture<Void> warmUp() {
+        isWarmingUp = true;
+        return super.warmUp().whenComplete((ready, failure) -> isWarmingUp = false);
     }
 
     @Override
