@@ -24,7 +24,7 @@ final class Backlog {
     private final JobSpec job;
     private final NavigableSet<Due> times = new TreeSet<>(Comparator.comparing(Due::time));
 
-    /** How often the scheduler's thread has waited for the lock in vain since a due time was last handled. */
+    /** How often the scheduler's thread has waited for the lock in vain for the oldest due time. */
     private int timeouts;
 
     Backlog(JobSpec job, Collection<Due> due) {
@@ -67,7 +67,10 @@ final class Backlog {
      */
     void removeSettled(JobRunner runner, Lease lease) {
         JobState state = JobRecords.readEnd(job, lease, runner.now());
-        if (times.removeIf(due -> SkipPolicy.skips(job, runner, state, due, true, false))) {
+        Due oldest = first();
+        times.removeIf(due -> SkipPolicy.skips(job, runner, state, due, true, false));
+        // Other instances settle a newer due time in each period, which must not shorten the wait for an older one.
+        if (!times.contains(oldest)) {
             timeouts = 0;
         }
     }
