@@ -83,8 +83,7 @@ final class Instance implements AutoCloseable {
     void launch() throws IOException {
         String[] words = arguments.toArray(String[]::new);
         jvm = released ? ChildJvm.startReleased(main, words) : ChildJvm.start(main, words);
-        String name = historyPrefix.getFileName().toString();
-        new Settings(name, historyPrefix + "." + ++starts, seeds.nextLong(), CALLERS, store.keepsNotes)
+        new Settings(historyPrefix + "." + ++starts, seeds.nextLong(), CALLERS, store.keepsNotes)
                 .lines()
                 .forEach(jvm()::say);
     }

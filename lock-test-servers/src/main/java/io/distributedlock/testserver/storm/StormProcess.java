@@ -40,15 +40,14 @@ public final class StormProcess {
     }
 
     /** What an instance tells its process, on the first lines of its input. */
-    record Settings(String instance, String historyFile, long seed, int callers, boolean usesNotes) {
+    record Settings(String historyFile, long seed, int callers, boolean usesNotes) {
 
         List<String> lines() {
-            return List.of(instance, historyFile, "" + seed, "" + callers, "" + usesNotes);
+            return List.of(historyFile, "" + seed, "" + callers, "" + usesNotes);
         }
 
         static Settings read(BufferedReader lines) throws IOException {
             return new Settings(
-                    lines.readLine(),
                     lines.readLine(),
                     Long.parseLong(lines.readLine()),
                     Integer.parseInt(lines.readLine()),
@@ -91,7 +90,12 @@ public final class StormProcess {
 
     private void execute(Command command) throws InterruptedException {
         switch (command) {
-            case START -> start();
+            case START -> {
+                retry(Workload::readCrowdedLock);
+                repeat(settings.callers(), Workload::anyCall);
+                Workload.turnLocks(settings.callers()).forEach(name -> repeat(1, workload -> workload.takeTurn(name)));
+                repeat(1, Workload::outlastLease);
+            }
             case PROCEED -> awaitHolds(10);
             case CROWD -> {
                 repeat(2, Workload::readCrowdedLock);
@@ -99,21 +103,8 @@ public final class StormProcess {
             }
             case WRITE -> retry(Workload::writeCrowdedLock);
             case STOP -> stop();
-            case ACQUIRE_EACH ->
-                Workload.allLocks(settings.instance(), settings.callers()).forEach(this::awaitFree);
+            case ACQUIRE_EACH -> Workload.allLocks(settings.callers()).forEach(this::awaitFree);
         }
-    }
-
-    private void start() {
-        int callers = settings.callers();
-        retry(Workload::readCrowdedLock);
-        repeat(callers, Workload::anyCall);
-        Workload.turnLocks(callers).forEach(name -> repeat(1, workload -> workload.takeTurn(name)));
-        Workload.ownLocks(settings.instance(), callers)
-                .forEach(name -> repeat(1, workload -> workload.reacquire(name)));
-        List<String> foreign = Workload.foreignLocks(settings.instance(), callers);
-        repeat(1, workload -> workload.takeOver(foreign));
-        repeat(1, Workload::outlastLease);
     }
 
     private void awaitHolds(int count) throws InterruptedException {

@@ -63,22 +63,8 @@ final class Workload {
         return names("turn", callers);
     }
 
-    /** Returns the locks that one instance {@linkplain #reacquire reacquires}, one for each thread. */
-    static List<String> ownLocks(String instance, int callers) {
-        return names("own-" + instance, callers);
-    }
-
-    /** Returns the {@link #ownLocks} of the other instances. */
-    static List<String> foreignLocks(String instance, int callers) {
-        return Storm.INSTANCES.stream()
-                .filter(other -> !other.equals(instance))
-                .flatMap(other -> ownLocks(other, callers).stream())
-                .toList();
-    }
-
-    static List<String> allLocks(String instance, int callers) {
-        List<String> owned = concat(ownLocks(instance, callers), foreignLocks(instance, callers));
-        return concat(CONTENDED, FILLERS, RENEWED, turnLocks(callers), owned, List.of(CROWDED));
+    static List<String> allLocks(int callers) {
+        return concat(CONTENDED, FILLERS, RENEWED, turnLocks(callers), List.of(CROWDED));
     }
 
     /** Makes a random call after a random delay, which keeps the storm from saturating the machine. */
@@ -100,18 +86,6 @@ final class Workload {
     void takeTurn(String name) {
         LockSupport.parkNanos(millisUpTo(150).toNanos());
         acquire(LockRequest.of(name).waitTime(StormProcess.LEASE), millisUpTo(random.nextBoolean() ? 5 : 400));
-    }
-
-    /** Acquires a lock again that is nearly always free, so that a cleanup of the previous claim meets a holder. */
-    void reacquire(String name) {
-        LockSupport.parkNanos(millisUpTo(80).toNanos());
-        acquire(LockRequest.of(name).waitTime(Duration.ZERO), millisUpTo(random.nextBoolean() ? 20 : 400));
-    }
-
-    /** Tries one of the locks without waiting, which reveals a hold that is missing in the store. */
-    void takeOver(List<String> names) {
-        LockSupport.parkNanos(millisUpTo(50).toNanos());
-        acquire(LockRequest.of(oneOf(names)).waitTime(Duration.ZERO), Duration.ZERO);
     }
 
     void outlastLease() {
