@@ -159,11 +159,16 @@ final class Overload extends ForwardingLockBackend {
         return super.acquire(claim).whenComplete((grant, failure) -> {
             if (failure == null && (grant.isPresent() || !withdrawn.contains(claim.holder()))) {
                 recovered();
-                lastGrant = grant.isPresent() ? now() : lastGrant;
+                lastGrant = grant.isPresent() && !needsRenewal(grant.get(), claim) ? now() : lastGrant;
             } else if (failure != null && failingSince == NEVER && sent >= lastRecovery) {
                 failingSince = now();
             }
         });
+    }
+
+    /** The engine renews such a grant first, and its claim fails if that renewal does. */
+    private static boolean needsRenewal(LockGrant grant, LockClaim claim) {
+        return !claim.minHold().isZero() && grant.lease().compareTo(claim.leaseTime()) < 0;
     }
 
     @Override
