@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,6 +35,9 @@ final class RedisStore extends Store implements Server.Observer {
     private final Map<Host, Commands> connections = new HashMap<>();
     private final Map<Host, Long> refusedUntil = new HashMap<>();
     private final Set<String> locks = new TreeSet<>();
+
+    /** Claims that were a holder and a waiter at once. They have two positions, so their order is not checked. */
+    private final Set<String> revived = new HashSet<>();
 
     RedisStore(Simulation simulation, ScriptRunner runner) {
         super(simulation);
@@ -119,8 +123,11 @@ final class RedisStore extends Store implements Server.Observer {
             // A clock that is set back can revive the expired entry of a shared claim that has queued again.
             if (claims.stream().noneMatch(held -> held.holder().equals(waiter.holder()))) {
                 claims.add(waiter);
+            } else {
+                revived.add(waiter.holder());
             }
         }
+        expire(lock.name(), claim -> revived.contains(claim.holder()));
         claims.removeIf(claim -> claim.host() == null); // kept after its release
         List<Claim> before = claimsOf(lock.name());
         changed(lock.name(), request.by(), claims);
