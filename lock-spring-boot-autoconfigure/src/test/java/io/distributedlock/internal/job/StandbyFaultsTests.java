@@ -119,6 +119,22 @@ class StandbyFaultsTests extends JobFixture {
     }
 
     @Test
+    void dueTimeWithoutAttemptsLeftIsRecordedAsFailedAfterAFailedWrite() {
+        for (int i = 0; i < 3; i++) {
+            die(DUE, dying -> {});
+        }
+        rejectsNextWrite.add(endNote);
+
+        assertThatIllegalStateException().isThrownBy(() -> standby.runAt(DUE)).withMessageContaining("started 3 times");
+
+        await().atMost(Duration.ofSeconds(30)).until(() -> one.record().isPresent());
+        assertThat(rejectsNextWrite).isEmpty();
+        assertThat(one.last().outcome()).isEqualTo(Outcome.FAILED);
+        assertThat(one.last().due()).isEqualTo(DUE);
+        assertThat(runs).containsOnly("dying");
+    }
+
+    @Test
     void unrecordedFailureIsRecordedBeforeTheNextDueTimeRuns() {
         List<LockInfo.Note> seenByTheNextRun = new CopyOnWriteArrayList<>();
         Work next = () -> seenByTheNextRun.addAll(List.of(note(endNote), note(startNote)));

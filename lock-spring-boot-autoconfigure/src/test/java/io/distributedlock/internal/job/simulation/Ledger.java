@@ -168,18 +168,20 @@ final class Ledger {
         records.stream()
                 .filter(run -> isListedAsMissed(run.due(), record))
                 .forEach(run -> world.violation("%s has run, but is listed as missed", run.due()));
-        if (isLate(attempt)) {
+        long origin = originOf(token);
+        Attempt ended = attempt(origin);
+        if (origin != token) {
             world.log("recorded late");
-            return;
         }
-        if (attempt.isStartSent || record.outcome() == Outcome.DONE) {
-            if (record.outcome() != attempt.outcome || !record.due().equals(attempt.due)) {
+        if (ended.isStartSent || record.outcome() == Outcome.DONE) {
+            if (record.outcome() != ended.outcome || !record.due().equals(ended.due)) {
                 world.violation(
-                        "The run of %s, whose outcome is %s, is recorded as %s", attempt.due, attempt.outcome, record);
+                        "The run of %s, whose outcome is %s, is recorded as %s", ended.due, ended.outcome, record);
             }
             return;
         }
-        long counted = attempts.subMap(lastRecorded, false, token, false).values().stream()
+        long counted = attempts.headMap(origin, false).descendingMap().values().stream()
+                .takeWhile(other -> other.record == null)
                 .filter(other -> other.isStartStored && !other.isSpared)
                 .count();
         world.log("given up after " + counted + " attempts");
@@ -188,16 +190,23 @@ final class Ledger {
         }
     }
 
-    /** Whether the holder has not run the job, but repeats the end record of an earlier holder. */
-    private boolean isLate(Attempt holder) {
-        return !holder.isStartSent
-                && holder.sent != null
-                && attempts.values().stream()
-                        .anyMatch(run -> run.outcome == holder.sent.outcome()
-                                && holder.sent.due().equals(run.due)
-                                && run.sent != null
-                                && run.sent.began().equals(holder.sent.began())
-                                && run.sent.ended().equals(holder.sent.ended()));
+    /** The token of the earlier holder whose end record this holder only repeats, or else its own token. */
+    private long originOf(long token) {
+        Attempt holder = attempt(token);
+        return attempts.headMap(token, false).entrySet().stream()
+                .filter(earlier -> !holder.isStartSent && isSameEnd(earlier.getValue().sent, holder.sent))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(token);
+    }
+
+    private static boolean isSameEnd(@Nullable JobRecord one, @Nullable JobRecord other) {
+        return one != null
+                && other != null
+                && one.outcome() == other.outcome()
+                && one.due().equals(other.due())
+                && one.began().equals(other.began())
+                && one.ended().equals(other.ended());
     }
 
     /** The due time of a run that has started and not ended. */
@@ -227,11 +236,13 @@ final class Ledger {
 
     /** The guide admits that a run is listed as missed if its record has also failed under a new claim. */
     private boolean hasFailedToRecordTwice(Instant due) {
-        return attempts.values().stream()
-                .anyMatch(holder -> holder.sent != null
-                        && holder.sent.due().equals(due)
-                        && isLate(holder)
-                        && (holder.isLost || holder.endWrites == MAX_WRITES));
+        return attempts.keySet().stream().anyMatch(token -> {
+            Attempt holder = attempt(token);
+            return holder.sent != null
+                    && holder.sent.due().equals(due)
+                    && originOf(token) != token
+                    && (holder.isLost || holder.endWrites == MAX_WRITES);
+        });
     }
 
     /** The guide admits that the first record knows of no due time before the start that precedes it. */
