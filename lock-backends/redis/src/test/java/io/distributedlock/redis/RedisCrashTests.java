@@ -88,10 +88,13 @@ class RedisCrashTests extends AbstractRedisTests {
         LockGrant third = again(other, behind);
 
         assertThat(lost.token()).isGreaterThan(first.token());
-        if (data == Data.KEPT && isInClaimTime) {
+        if (data == Data.LOST) {
+            assertThat(second.token()).isGreaterThan(lost.token());
+        } else if (isInClaimTime) {
             assertThat(second.token()).isEqualTo(lost.token());
         } else {
-            assertThat(second.token()).isGreaterThan(lost.token());
+            // The request may have reached the server in time, although its reply was late.
+            assertThat(second.token()).isGreaterThanOrEqualTo(lost.token());
         }
         assertThat(third.token()).isGreaterThan(second.token());
     }
