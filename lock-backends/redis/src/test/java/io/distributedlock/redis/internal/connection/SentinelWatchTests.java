@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -117,26 +118,42 @@ class SentinelWatchTests extends ClosingTests {
     void aSentinelThatIsBehindIsNotFollowed() {
         monitor(0, (primary + 1) % SERVERS_OF_DATA);
         try {
-            assertThat(portOfNextConnection(provider(uri))).isEqualTo(port(primary));
+            assertFirstConnectionLeadsToPrimary(provider(uri));
         } finally {
             monitor(0, primary);
         }
     }
 
+    /** The first poll gets only the wrong reply, the second a tie, and the third all replies. */
     @Test
     void aSentinelThatIsBehindIsNotFollowedBecauseItRepliesFirst() {
         monitor(0, (primary + 1) % SERVERS_OF_DATA);
         List<Integer> others = List.of(SERVERS_OF_DATA + 1, SERVERS_OF_DATA + 2);
         others.forEach(SERVERS::pause);
+        CompletableFuture<?> resumed =
+                CompletableFuture.allOf(resumeAfter(1_300, others.get(0)), resumeAfter(2_400, others.get(1)));
         try {
-            CompletableFuture.delayedExecutor(1_300, TimeUnit.MILLISECONDS)
-                    .execute(() -> others.forEach(SERVERS::resume));
-
-            assertThat(portOfNextConnection(provider(uri))).isEqualTo(port(primary));
+            assertFirstConnectionLeadsToPrimary(provider(uri));
         } finally {
-            others.forEach(SERVERS::resume);
+            resumed.join();
             monitor(0, primary);
         }
+    }
+
+    private static CompletableFuture<?> resumeAfter(int millis, int server) {
+        return CompletableFuture.runAsync(
+                () -> SERVERS.resume(server), CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS));
+    }
+
+    /** After three polls of a second each, the provider follows the Sentinels that have replied so far. */
+    private void assertFirstConnectionLeadsToPrimary(ConnectionProvider provider) {
+        long start = System.nanoTime();
+        int reached = portOfNextConnection(provider);
+        boolean gaveUp = reached != port(primary) && System.nanoTime() - start >= TimeUnit.SECONDS.toNanos(3);
+        if (gaveUp) {
+            throw new ConditionTimeoutException("The other Sentinels did not reply within three polls");
+        }
+        assertThat(reached).isEqualTo(port(primary));
     }
 
     @Test
@@ -178,8 +195,8 @@ class SentinelWatchTests extends ClosingTests {
         monitor(2, primary);
         monitor(0, other);
         ConnectionProvider provider = provider(uri);
-        assertThat(portOfNextConnection(provider)).isEqualTo(port(primary));
         try {
+            assertFirstConnectionLeadsToPrimary(provider);
             changePermissions("-sentinel|masters");
             await().until(() -> portOfNextConnection(provider) == port(other));
             StatefulRedisConnection<String, String> found = provider.connect();
