@@ -56,7 +56,7 @@ class EtcdStormTests {
         @Override
         public Store store() {
             String url = etcd.urls().get(0);
-            return at(List.of(url, url));
+            return at(List.of(url, url)).withReusedKeys();
         }
     }
 

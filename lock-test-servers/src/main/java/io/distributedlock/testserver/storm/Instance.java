@@ -27,6 +27,7 @@ final class Instance implements AutoCloseable {
 
     private static final Pattern ADDRESS = Pattern.compile("127\\.0\\.0\\.1:(\\d+)");
     private static final int CALLERS = Integer.getInteger("storm.callers", 3);
+    private static final int OWN_LOCKS_PER_CALLER = 6;
 
     /** The one-way latency of a distant server. */
     private static final Duration DISTANCE = Duration.ofMillis(50);
@@ -83,7 +84,9 @@ final class Instance implements AutoCloseable {
     void launch() throws IOException {
         String[] words = arguments.toArray(String[]::new);
         jvm = released ? ChildJvm.startReleased(main, words) : ChildJvm.start(main, words);
-        new Settings(historyPrefix + "." + ++starts, seeds.nextLong(), CALLERS, store.keepsNotes)
+        String name = historyPrefix.getFileName().toString();
+        int ownLocks = store.reusesKeys ? OWN_LOCKS_PER_CALLER * CALLERS : 0;
+        new Settings(name, historyPrefix + "." + ++starts, seeds.nextLong(), CALLERS, ownLocks, store.keepsNotes)
                 .lines()
                 .forEach(jvm()::say);
     }

@@ -25,6 +25,7 @@ public final class Store {
     boolean keepsNotes = true;
     boolean fair = true;
     boolean allowsReleased = true;
+    boolean reusesKeys;
 
     private Store(Callable<? extends Collection<String>> leftovers, List<String> arguments) {
         this.leftovers = leftovers;
@@ -63,6 +64,12 @@ public final class Store {
     /** Runs only this build, for faults that the released version is known not to withstand. */
     public Store withoutReleasedVersion() {
         allowsReleased = false;
+        return this;
+    }
+
+    /** Adds threads that keep reacquiring a free lock, for backends whose consecutive claims have the same key. */
+    public Store withReusedKeys() {
+        reusesKeys = true;
         return this;
     }
 

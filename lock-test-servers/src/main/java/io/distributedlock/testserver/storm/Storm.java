@@ -35,6 +35,7 @@ import org.awaitility.Awaitility;
 public final class Storm implements AutoCloseable {
 
     static final Duration TIMEOUT = Duration.ofMinutes(2);
+    static final List<String> INSTANCES = List.of("first", "second", "spared");
 
     private static final Duration LENGTH = Duration.ofSeconds(Long.getLong("storm.seconds", 0));
     private static final long SEED = Long.getLong("storm.seed", 1);
@@ -62,7 +63,7 @@ public final class Storm implements AutoCloseable {
 
     /** Starts the workload, and returns when each instance has held a lock. */
     public void start() throws IOException {
-        for (String name : List.of("first", "second", "spared")) {
+        for (String name : INSTANCES) {
             boolean released = name.equals("spared") && store.allowsReleased && !RELEASED.isEmpty();
             Instance instance = new Instance(main, store, directory.resolve(name), seeds.nextLong(), released);
             instances.add(instance);

@@ -40,16 +40,18 @@ public final class StormProcess {
     }
 
     /** What an instance tells its process, on the first lines of its input. */
-    record Settings(String historyFile, long seed, int callers, boolean usesNotes) {
+    record Settings(String instance, String historyFile, long seed, int callers, int ownLocks, boolean usesNotes) {
 
         List<String> lines() {
-            return List.of(historyFile, "" + seed, "" + callers, "" + usesNotes);
+            return List.of(instance, historyFile, "" + seed, "" + callers, "" + ownLocks, "" + usesNotes);
         }
 
         static Settings read(BufferedReader lines) throws IOException {
             return new Settings(
                     lines.readLine(),
+                    lines.readLine(),
                     Long.parseLong(lines.readLine()),
+                    Integer.parseInt(lines.readLine()),
                     Integer.parseInt(lines.readLine()),
                     Boolean.parseBoolean(lines.readLine()));
         }
@@ -90,12 +92,7 @@ public final class StormProcess {
 
     private void execute(Command command) throws InterruptedException {
         switch (command) {
-            case START -> {
-                retry(Workload::readCrowdedLock);
-                repeat(settings.callers(), Workload::anyCall);
-                Workload.turnLocks(settings.callers()).forEach(name -> repeat(1, workload -> workload.takeTurn(name)));
-                repeat(1, Workload::outlastLease);
-            }
+            case START -> start();
             case PROCEED -> awaitHolds(10);
             case CROWD -> {
                 repeat(2, Workload::readCrowdedLock);
@@ -103,8 +100,20 @@ public final class StormProcess {
             }
             case WRITE -> retry(Workload::writeCrowdedLock);
             case STOP -> stop();
-            case ACQUIRE_EACH -> Workload.allLocks(settings.callers()).forEach(this::awaitFree);
+            case ACQUIRE_EACH -> Workload.allLocks(settings).forEach(this::awaitFree);
         }
+    }
+
+    private void start() {
+        int callers = settings.callers();
+        retry(Workload::readCrowdedLock);
+        repeat(callers, Workload::anyCall);
+        Workload.turnLocks(callers).forEach(name -> repeat(1, workload -> workload.takeTurn(name)));
+        Workload.ownLocks(settings.instance(), settings.ownLocks())
+                .forEach(name -> repeat(1, workload -> workload.reacquire(name)));
+        List<String> foreign = Workload.foreignLocks(settings.instance(), settings.ownLocks());
+        repeat(foreign.isEmpty() ? 0 : callers, workload -> workload.takeOver(foreign));
+        repeat(1, Workload::outlastLease);
     }
 
     private void awaitHolds(int count) throws InterruptedException {

@@ -7,6 +7,7 @@ import io.distributedlock.LockManager;
 import io.distributedlock.LockRequest;
 import io.distributedlock.testserver.storm.History.NoteAccess;
 import io.distributedlock.testserver.storm.Recorder.OpenHold;
+import io.distributedlock.testserver.storm.StormProcess.Settings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -63,8 +64,24 @@ final class Workload {
         return names("turn", callers);
     }
 
-    static List<String> allLocks(int callers) {
-        return concat(CONTENDED, FILLERS, RENEWED, turnLocks(callers), List.of(CROWDED));
+    /** Returns the locks that one instance {@linkplain #reacquire reacquires}, one for each thread. */
+    static List<String> ownLocks(String instance, int count) {
+        return names("own-" + instance, count);
+    }
+
+    /** Returns the {@link #ownLocks} of the other instances. */
+    static List<String> foreignLocks(String instance, int count) {
+        return Storm.INSTANCES.stream()
+                .filter(other -> !other.equals(instance))
+                .flatMap(other -> ownLocks(other, count).stream())
+                .toList();
+    }
+
+    static List<String> allLocks(Settings settings) {
+        List<String> owned = Storm.INSTANCES.stream()
+                .flatMap(instance -> ownLocks(instance, settings.ownLocks()).stream())
+                .toList();
+        return concat(CONTENDED, FILLERS, RENEWED, turnLocks(settings.callers()), owned, List.of(CROWDED));
     }
 
     /** Makes a random call after a random delay, which keeps the storm from saturating the machine. */
@@ -86,6 +103,18 @@ final class Workload {
     void takeTurn(String name) {
         LockSupport.parkNanos(millisUpTo(150).toNanos());
         acquire(LockRequest.of(name).waitTime(StormProcess.LEASE), millisUpTo(random.nextBoolean() ? 5 : 400));
+    }
+
+    /** Acquires a lock again that is nearly always free, so that a cleanup of the previous claim meets a holder. */
+    void reacquire(String name) {
+        LockSupport.parkNanos(millisUpTo(60).toNanos());
+        acquire(LockRequest.of(name).waitTime(Duration.ZERO), millisUpTo(500).plusMillis(400));
+    }
+
+    /** Tries one of the locks without waiting, which reveals a hold that is missing in the store. */
+    void takeOver(List<String> names) {
+        LockSupport.parkNanos(millisUpTo(50).toNanos());
+        acquire(LockRequest.of(oneOf(names)).waitTime(Duration.ZERO), Duration.ZERO);
     }
 
     void outlastLease() {
