@@ -10,15 +10,12 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Tag("stores")
 @DisplayName("The JDBC backend on a server")
 class ServerContractTests {
 
     @Nested
-    @Execution(ExecutionMode.CONCURRENT)
     class OnPostgres extends LockBackendContract {
 
         @RegisterExtension
@@ -36,7 +33,6 @@ class ServerContractTests {
     }
 
     @Nested
-    @Execution(ExecutionMode.CONCURRENT)
     class OnMariaDb extends LockBackendContract {
 
         @RegisterExtension
@@ -54,7 +50,6 @@ class ServerContractTests {
     }
 
     @Nested
-    @Execution(ExecutionMode.CONCURRENT)
     class OnMySql extends LockBackendContract {
 
         @RegisterExtension
@@ -73,7 +68,6 @@ class ServerContractTests {
 
     /** Uses non-default settings that an administrator or a client may choose. */
     @Nested
-    @Execution(ExecutionMode.CONCURRENT)
     class OnMySqlWithOtherSettings extends LockBackendContract {
 
         private static final String SETTINGS = "&sessionVariables=time_zone='-11:00',"
