@@ -9,6 +9,7 @@ import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
 import io.distributedlock.testkit.HistoryChecker;
 import io.distributedlock.testkit.Occupancy;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -29,9 +30,11 @@ final class Contention {
     private static final int THREADS = 8;
     private static final int NAMES = 3;
     private static final int TURNS_PER_WRITER = 4;
+    private static final int TURNS_PER_UNKNOWN_OUTCOME = 10;
 
     private final Scene scene;
     private final AtomicInteger turnsLeft;
+    private final AtomicInteger unknownOutcomesLeft;
     private final AtomicReference<@Nullable AssertionError> violation = new AtomicReference<>();
 
     /** Whether a holder was still in its critical section when its grant expired. */
@@ -40,6 +43,7 @@ final class Contention {
     Contention(Scene scene) {
         this.scene = scene;
         this.turnsLeft = new AtomicInteger(scene.fixture.criticalSections());
+        this.unknownOutcomesLeft = new AtomicInteger(scene.fixture.criticalSections() / TURNS_PER_UNKNOWN_OUTCOME);
     }
 
     void ofWriters() {
@@ -91,11 +95,26 @@ final class Contention {
             if (Scene.hasExpired(grant)) {
                 overstayed = true;
             }
-            boolean hadTheGrant = scene.release(client, claim);
-            check(() -> assertThat(hadTheGrant || Scene.hasExpired(grant))
-                    .as("the store kept the grant until its deadline")
-                    .isTrue());
+            release(client, grant);
         }
+    }
+
+    /**
+     * A store that reports only totals cannot always tell whether it has written a release that another client has
+     * overwritten since. The release must then fail instead of guessing, and is retried as by the engine.
+     */
+    private void release(LockBackend client, LockGrant grant) {
+        Optional<Boolean> reply = unknownOutcomesLeft.get() > 0
+                ? scene.tryRelease(client, grant.claim())
+                : Optional.of(scene.release(client, grant.claim()));
+        if (reply.isEmpty()) {
+            unknownOutcomesLeft.decrementAndGet();
+            scene.release(client, grant.claim());
+            return;
+        }
+        check(() -> assertThat(reply.get() || Scene.hasExpired(grant))
+                .as("the store kept the grant until its deadline")
+                .isTrue());
     }
 
     private void check(Runnable assertions) {
