@@ -27,10 +27,10 @@ final class Instance implements AutoCloseable {
 
     private static final Pattern ADDRESS = Pattern.compile("127\\.0\\.0\\.1:(\\d+)");
     private static final int CALLERS = Integer.getInteger("storm.callers", 3);
-    private static final int OWN_LOCKS_PER_CALLER = 6;
+    private static final int OWN_LOCKS_PER_CALLER = 8;
 
     /** The one-way latency of a distant server. */
-    private static final Duration DISTANCE = Duration.ofMillis(50);
+    static final Duration DISTANCE = Duration.ofMillis(50);
 
     enum Fault {
         KILL(false),

@@ -109,10 +109,10 @@ public final class StormProcess {
         retry(Workload::readCrowdedLock);
         repeat(callers, Workload::anyCall);
         Workload.turnLocks(callers).forEach(name -> repeat(1, workload -> workload.takeTurn(name)));
-        Workload.ownLocks(settings.instance(), settings.ownLocks())
-                .forEach(name -> repeat(1, workload -> workload.reacquire(name)));
-        List<String> foreign = Workload.foreignLocks(settings.instance(), settings.ownLocks());
-        repeat(foreign.isEmpty() ? 0 : callers, workload -> workload.takeOver(foreign));
+        if (!isReleasedVersion()) { // whose leases can end earlier than promised
+            Workload.ownLocks(settings.instance(), settings.ownLocks())
+                    .forEach(name -> repeat(1, workload -> workload.reacquire(name)));
+        }
         repeat(1, Workload::outlastLease);
     }
 

@@ -5,6 +5,7 @@ import io.distributedlock.LeaseGroup;
 import io.distributedlock.LockException;
 import io.distributedlock.LockManager;
 import io.distributedlock.LockRequest;
+import io.distributedlock.ReleaseOutcome;
 import io.distributedlock.testserver.storm.History.NoteAccess;
 import io.distributedlock.testserver.storm.Recorder.OpenHold;
 import io.distributedlock.testserver.storm.StormProcess.Settings;
@@ -69,14 +70,6 @@ final class Workload {
         return names("own-" + instance, count);
     }
 
-    /** Returns the {@link #ownLocks} of the other instances. */
-    static List<String> foreignLocks(String instance, int count) {
-        return Storm.INSTANCES.stream()
-                .filter(other -> !other.equals(instance))
-                .flatMap(other -> ownLocks(other, count).stream())
-                .toList();
-    }
-
     static List<String> allLocks(Settings settings) {
         List<String> owned = Storm.INSTANCES.stream()
                 .flatMap(instance -> ownLocks(instance, settings.ownLocks()).stream())
@@ -105,16 +98,19 @@ final class Workload {
         acquire(LockRequest.of(name).waitTime(StormProcess.LEASE), millisUpTo(random.nextBoolean() ? 5 : 400));
     }
 
-    /** Acquires a lock again that is nearly always free, so that a cleanup of the previous claim meets a holder. */
+    /**
+     * Acquires a lock that nobody else uses, and checks that the store keeps it until the release. A cleanup of the previous
+     * claim is most likely to remove this one if the lock is free for about as long as a reply takes.
+     */
     void reacquire(String name) {
-        LockSupport.parkNanos(millisUpTo(60).toNanos());
-        acquire(LockRequest.of(name).waitTime(Duration.ZERO), millisUpTo(500).plusMillis(400));
-    }
-
-    /** Tries one of the locks without waiting, which reveals a hold that is missing in the store. */
-    void takeOver(List<String> names) {
-        LockSupport.parkNanos(millisUpTo(50).toNanos());
-        acquire(LockRequest.of(oneOf(names)).waitTime(Duration.ZERO), Duration.ZERO);
+        LockSupport.parkNanos(Instance.DISTANCE.minus(millisUpTo(15)).toNanos());
+        try (Lease lease = locks.acquire(LockRequest.of(name).waitTime(Duration.ZERO))) {
+            long promised = System.nanoTime() + lease.remaining().toNanos();
+            hold(List.of(lease), millisUpTo(100).plusMillis(200));
+            if (lease.release() == ReleaseOutcome.ALREADY_LOST && System.nanoTime() < promised) {
+                throw new IllegalStateException("Lock '%s' was lost before the end of its lease".formatted(name));
+            }
+        }
     }
 
     void outlastLease() {
