@@ -10,12 +10,15 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Tag("stores")
 @DisplayName("The JDBC backend on a server")
 class ServerContractTests {
 
     @Nested
+    @Execution(ExecutionMode.CONCURRENT)
     class OnPostgres extends LockBackendContract {
 
         @RegisterExtension
@@ -33,6 +36,7 @@ class ServerContractTests {
     }
 
     @Nested
+    @Execution(ExecutionMode.CONCURRENT)
     class OnMariaDb extends LockBackendContract {
 
         @RegisterExtension
@@ -50,6 +54,7 @@ class ServerContractTests {
     }
 
     @Nested
+    @Execution(ExecutionMode.CONCURRENT)
     class OnMySql extends LockBackendContract {
 
         @RegisterExtension
@@ -68,6 +73,7 @@ class ServerContractTests {
 
     /** Uses non-default settings that an administrator or a client may choose. */
     @Nested
+    @Execution(ExecutionMode.CONCURRENT)
     class OnMySqlWithOtherSettings extends LockBackendContract {
 
         private static final String SETTINGS = "&sessionVariables=time_zone='-11:00',"

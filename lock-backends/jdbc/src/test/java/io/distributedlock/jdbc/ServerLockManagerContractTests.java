@@ -10,12 +10,15 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Tag("stores")
 @DisplayName("Locks on a database server")
 class ServerLockManagerContractTests {
 
     @Nested
+    @Execution(ExecutionMode.CONCURRENT)
     class OnPostgres extends LockManagerContract {
 
         @RegisterExtension
@@ -33,6 +36,7 @@ class ServerLockManagerContractTests {
     }
 
     @Nested
+    @Execution(ExecutionMode.CONCURRENT)
     class OnMariaDb extends LockManagerContract {
 
         @RegisterExtension
@@ -50,6 +54,7 @@ class ServerLockManagerContractTests {
     }
 
     @Nested
+    @Execution(ExecutionMode.CONCURRENT)
     class OnMySql extends LockManagerContract {
 
         @RegisterExtension
