@@ -3,6 +3,8 @@ package io.distributedlock.faults;
 import io.distributedlock.annotation.ScheduledLock;
 import io.distributedlock.autoconfigure.LockAutoConfiguration;
 import io.distributedlock.autoconfigure.RedisLockAutoConfiguration;
+import io.distributedlock.job.DueTime;
+import java.time.Instant;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -13,9 +15,11 @@ import org.springframework.context.annotation.Import;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** One instance of {@link RolledOutJobTests}. Uses only API that every version of the library has. */
+/** One instance of {@link RolledOutJobTests}. Uses only API that the released version has. */
 @SuppressWarnings("SystemOut") // the test reads the output
 final class PlainJobProcess {
+
+    private static final int MIN_HOLD_SECONDS = 3;
 
     private PlainJobProcess() {}
 
@@ -32,11 +36,13 @@ final class PlainJobProcess {
 
     static class Job {
 
-        /** A JVM that has just started on a busy machine may be more than a second late. */
+        /** A run that starts after the minimum hold time may repeat a due time, as the guide says. */
         @Scheduled(cron = "*/4 * * * * *")
-        @ScheduledLock(name = "job", minHoldTime = "3s")
+        @ScheduledLock(name = "job", minHoldTime = MIN_HOLD_SECONDS + "s")
         public void run() {
-            System.out.println("RUN " + System.currentTimeMillis() / 4_000);
+            Instant due = DueTime.current().orElseThrow();
+            boolean isLate = !Instant.now().isBefore(due.plusSeconds(MIN_HOLD_SECONDS));
+            System.out.println((isLate ? "LATE " : "RUN ") + due);
         }
     }
 

@@ -31,7 +31,7 @@ class RolledOutJobTests {
     };
 
     @Test
-    void eachDueTimeIsRunOnce() throws IOException {
+    void noDueTimeIsRepeatedWithinTheMinimumHoldTime() throws IOException {
         try (ChildJvm released = ChildJvm.startReleased(PlainJobProcess.class, arguments);
                 ChildJvm current = ChildJvm.start(PlainJobProcess.class, arguments)) {
             released.awaitLine("READY"::equals, TIMEOUT);
