@@ -191,6 +191,10 @@ class SentinelWatchTests extends ClosingTests {
     @Test
     void aPrimaryThatTheClientDiscoveredIsLeftWhenTheSentinelsReply() {
         int other = (primary + 1) % SERVERS_OF_DATA;
+        // All at once: a Sentinel that remembers an earlier failover would correct the others.
+        for (int number = 0; number < 3; number++) {
+            sentinel(number).remove("main");
+        }
         monitor(1, primary);
         monitor(2, primary);
         monitor(0, other);
