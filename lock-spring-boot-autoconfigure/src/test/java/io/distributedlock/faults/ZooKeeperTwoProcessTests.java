@@ -2,9 +2,7 @@ package io.distributedlock.faults;
 
 import io.distributedlock.testserver.ZooKeeperServerExtension;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.Isolated;
 
-@Isolated("pauses and kills processes, which need the processors for themselves")
 class ZooKeeperTwoProcessTests extends AbstractTwoProcessTests {
 
     @RegisterExtension
