@@ -6,12 +6,9 @@ import io.distributedlock.testserver.EtcdServerExtension;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Tag("stores")
 @DisplayName("The etcd backend")
-@Execution(ExecutionMode.CONCURRENT)
 class EtcdLockBackendContractTests extends LockBackendContract {
 
     @RegisterExtension

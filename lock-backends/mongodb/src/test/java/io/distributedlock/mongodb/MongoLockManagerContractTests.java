@@ -6,12 +6,9 @@ import io.distributedlock.testserver.MongoDbServerExtension;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Tag("stores")
 @DisplayName("Locks in MongoDB")
-@Execution(ExecutionMode.CONCURRENT)
 class MongoLockManagerContractTests extends LockManagerContract {
 
     @RegisterExtension
