@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.faults.JobInstance.Run;
-import io.distributedlock.testserver.ChildJvm;
 import io.distributedlock.testserver.Signal;
 import io.distributedlock.testserver.TcpProxy;
 import java.io.IOException;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
@@ -47,7 +45,6 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
  * {@code -Djob.offset=0} makes the clocks agree.
  */
 @Tag("faults")
-@ResourceLock(ChildJvm.SEVERAL)
 @SuppressWarnings("SystemOut") // also reports measurements
 abstract class AbstractJobStormTests {
 

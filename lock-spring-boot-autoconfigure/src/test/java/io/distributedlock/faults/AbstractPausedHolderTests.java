@@ -17,13 +17,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Holders are paused for longer than their leases, and then resumed. The fence rejects their late writes. */
 @Tag("faults")
-@ResourceLock(ChildJvm.IDLE)
 abstract class AbstractPausedHolderTests {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

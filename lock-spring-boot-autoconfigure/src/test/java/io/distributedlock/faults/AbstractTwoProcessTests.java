@@ -13,11 +13,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Two instances in two JVMs share one lock, while a process or the server fails. */
 @Tag("faults")
-@ResourceLock(ChildJvm.IDLE)
 abstract class AbstractTwoProcessTests {
 
     /** The lease time in Redis, or the session timeout in ZooKeeper. */

@@ -6,7 +6,9 @@ import io.lettuce.core.RedisURI;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("pauses and kills processes, which need the processors for themselves")
 class RedisJobStormTests extends AbstractJobStormTests {
 
     @RegisterExtension

@@ -5,7 +5,9 @@ import io.distributedlock.testserver.RedisServerExtension;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("pauses and kills processes, which need the processors for themselves")
 class RedisPausedHolderTests extends AbstractPausedHolderTests {
 
     @RegisterExtension

@@ -2,7 +2,9 @@ package io.distributedlock.faults;
 
 import io.distributedlock.testserver.ZooKeeperServerExtension;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("pauses and kills processes, which need the processors for themselves")
 class ZooKeeperTwoProcessTests extends AbstractTwoProcessTests {
 
     @RegisterExtension
