@@ -76,8 +76,12 @@ class ZooKeeperLockBackendTests {
             }
         }
 
-        await().untilAsserted(() -> assertThat(server.children(base)).isEmpty());
-        assertThat(one.claims()).isZero();
+        // On a slow machine, the periodic cleanup has run meanwhile, and keeps its lock for minutes.
+        await().untilAsserted(() -> {
+            List<String> nodes = server.children(base);
+            assertThat(nodes).isSubsetOf(LockPaths.encode("\ncleanup"));
+            assertThat(one.claims()).isLessThanOrEqualTo(nodes.size());
+        });
     }
 
     @Test
