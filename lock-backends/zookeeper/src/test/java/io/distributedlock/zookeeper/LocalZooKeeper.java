@@ -27,6 +27,9 @@ import org.apache.zookeeper.server.ZooKeeperServer;
 /** A real ZooKeeper server in this JVM, whose data and requests tests can see. */
 final class LocalZooKeeper implements AutoCloseable {
 
+    /** The node of the periodic cleanup's lock. */
+    static final String CLEANUP_NODE = LockPaths.encode("\ncleanup");
+
     private static final int MAX_CONNECTIONS = 200;
 
     /** Requests that the client sends by itself. */
@@ -181,8 +184,7 @@ final class LocalZooKeeper implements AutoCloseable {
                     request.readRequestRecord(GetChildren2Request::new).getPath();
                 default -> "";
             };
-            return path.contains(LockPaths.encode("\ncleanup"))
-                    || (request.type == OpCode.getChildren2 && path.endsWith("/#notes"));
+            return path.contains(CLEANUP_NODE) || (request.type == OpCode.getChildren2 && path.endsWith("/#notes"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -80,7 +80,7 @@ class ZooKeeperFixture implements BackendFixture {
     public Collection<String> leftovers() {
         String base = "/locks/" + namespace;
         return server.children(base).stream()
-                .filter(node -> !node.equals("#notes") && !node.equals(LockPaths.encode("\ncleanup")))
+                .filter(node -> !node.equals("#notes") && !node.equals(LocalZooKeeper.CLEANUP_NODE))
                 .filter(lock -> server.children(base + "/" + lock).stream().anyMatch(child -> !child.equals("note")))
                 .toList();
     }

@@ -79,7 +79,7 @@ class ZooKeeperLockBackendTests {
         // On a slow machine, the periodic cleanup has run meanwhile, and keeps its lock for minutes.
         await().untilAsserted(() -> {
             List<String> nodes = server.children(base);
-            assertThat(nodes).isSubsetOf(LockPaths.encode("\ncleanup"));
+            assertThat(nodes).isSubsetOf(LocalZooKeeper.CLEANUP_NODE);
             assertThat(one.claims()).isLessThanOrEqualTo(nodes.size());
         });
     }

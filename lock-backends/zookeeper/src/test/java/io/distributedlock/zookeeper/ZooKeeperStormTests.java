@@ -51,7 +51,7 @@ class ZooKeeperStormTests implements StormTests {
         try (ApplicationClient client = ApplicationClient.started(ensemble.connectString(), "")) {
             String base = ZooKeeperSettings.DEFAULT_ROOT + "/" + namespace;
             for (String lock : children(client, base)) {
-                if (!lock.equals("#notes") && !lock.equals(LockPaths.encode("\ncleanup"))) {
+                if (!lock.equals("#notes") && !lock.equals(LocalZooKeeper.CLEANUP_NODE)) {
                     children(client, base + "/" + lock).stream()
                             .filter(child -> !child.equals("note"))
                             .forEach(child -> claims.add(lock + "/" + child));
