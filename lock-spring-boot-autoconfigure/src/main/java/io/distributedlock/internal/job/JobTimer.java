@@ -17,11 +17,6 @@ class JobTimer {
         this.environment = environment;
     }
 
-    /** Returns an executor that delays each task. The tasks must not block. */
-    Executor delayed(Duration delay) {
-        return CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS);
-    }
-
     /** Returns an executor that passes each task to the given one after a delay. */
     Executor delayed(Duration delay, Executor executor) {
         return CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS, executor);

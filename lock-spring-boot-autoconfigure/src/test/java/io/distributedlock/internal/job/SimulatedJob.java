@@ -58,11 +58,6 @@ public final class SimulatedJob implements JobRunner {
     public SimulatedJob(Node node, LockEngine engine, JobSchedule schedule, LockRequest lock, Application application) {
         JobTimer timer = new JobTimer(node) {
             @Override
-            Executor delayed(Duration delay) {
-                return delayed(delay, Runnable::run);
-            }
-
-            @Override
             Executor delayed(Duration delay, Executor executor) {
                 return task -> node.after(delay, () -> executor.execute(task));
             }
