@@ -66,7 +66,8 @@ class RestartTests {
         @ValueSource(ints = {0, 3})
         void noJobFails(int seconds) throws Exception {
             AtomicBoolean done = new AtomicBoolean();
-            CompletableFuture<Void> others = CompletableFuture.runAsync(() -> useAnotherLockUntil(done));
+            CompletableFuture<Void> others =
+                    CompletableFuture.runAsync(() -> useAnotherLockUntil(done), task -> new Thread(task).start());
             Lease held = locks.acquire(LockRequest.of("held"));
 
             restart();

@@ -196,15 +196,17 @@ class MongoReplicaSetTests {
         HistoryChecker history = new HistoryChecker();
         AtomicBoolean done = new AtomicBoolean();
         List<CompletableFuture<Void>> workers = Stream.of(one, one, two, two)
-                .map(locks -> CompletableFuture.runAsync(() -> {
-                    while (!done.get()) {
-                        try (Lease lease = locks.acquire(LockRequest.of("contended"))) {
-                            hold(lease, history, () -> LockSupport.parkNanos(5_000_000));
-                        } catch (LockException unavailable) {
-                            Thread.onSpinWait();
-                        }
-                    }
-                }))
+                .map(locks -> CompletableFuture.runAsync(
+                        () -> {
+                            while (!done.get()) {
+                                try (Lease lease = locks.acquire(LockRequest.of("contended"))) {
+                                    hold(lease, history, () -> LockSupport.parkNanos(5_000_000));
+                                } catch (LockException unavailable) {
+                                    Thread.onSpinWait();
+                                }
+                            }
+                        },
+                        task -> new Thread(task).start()))
                 .toList();
 
         try {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -52,15 +53,19 @@ class RedisRestartTests extends ClosingTests {
                 .map(backend -> closedAfterTheTest(LockEngine.builder(backend).build()))
                 .toList();
         AtomicBoolean isBack = new AtomicBoolean();
+        closedAfterTheTest(() -> isBack.set(true));
+        Executor threads = task -> new Thread(task).start();
         Queue<CompletableFuture<Void>> loadJobs = new ConcurrentLinkedQueue<>();
-        CompletableFuture<Void> load = CompletableFuture.runAsync(() -> {
-            for (int i = 0; !isBack.get(); i++) {
-                String name = "load-" + i;
-                loadJobs.add(CompletableFuture.runAsync(
-                        () -> jobUnlessRedisIsDown(instances.get(name.hashCode() & 1), name)));
-                pass(BETWEEN_JOBS);
-            }
-        });
+        CompletableFuture<Void> load = CompletableFuture.runAsync(
+                () -> {
+                    for (int i = 0; !isBack.get(); i++) {
+                        String name = "load-" + i;
+                        loadJobs.add(CompletableFuture.runAsync(
+                                () -> jobUnlessRedisIsDown(instances.get(name.hashCode() & 1), name), threads));
+                        pass(BETWEEN_JOBS);
+                    }
+                },
+                threads);
         pass(Duration.ofSeconds(1));
         SERVER.stop();
         pass(Duration.ofSeconds(3));

@@ -51,8 +51,8 @@ abstract class WithdrawalClauses extends Clauses {
         LockClaim waiter = scene.waitingClaim();
         CompletableFuture<Optional<LockGrant>> waiting = scene.queue(two, waiter);
 
-        CompletableFuture<Boolean> freed = CompletableFuture.supplyAsync(() -> scene.release(one, grant.claim()));
-        CompletableFuture<Boolean> withdrawn = CompletableFuture.supplyAsync(() -> scene.release(two, waiter));
+        CompletableFuture<Boolean> freed = Scene.onNewThread(() -> scene.release(one, grant.claim()));
+        CompletableFuture<Boolean> withdrawn = Scene.onNewThread(() -> scene.release(two, waiter));
 
         assertThat(scene.resultOf(freed)).isTrue();
         boolean hadGrant = scene.resultOf(withdrawn);

@@ -142,12 +142,14 @@ class RedisQuorumFaultTests extends ClosingTests {
     void aLeaseOutlivesRestartsOfAllNodesOneAfterAnother() {
         LockGrant grant = held(one::acquire, claim("a", LONGEST_LEASE, Duration.ZERO));
         AtomicBoolean ended = new AtomicBoolean();
-        CompletableFuture<Void> renewals = CompletableFuture.runAsync(() -> {
-            while (!ended.get()) {
-                assertThat(one.renew(List.of(grant)).join()).doesNotContain(new Renewal.NotHeld());
-                pass(Duration.ofMillis(200));
-            }
-        });
+        CompletableFuture<Void> renewals = CompletableFuture.runAsync(
+                () -> {
+                    while (!ended.get()) {
+                        assertThat(one.renew(List.of(grant)).join()).doesNotContain(new Renewal.NotHeld());
+                        pass(Duration.ofMillis(200));
+                    }
+                },
+                task -> new Thread(task).start());
 
         try {
             for (int node = 0; node < 5; node++) {
