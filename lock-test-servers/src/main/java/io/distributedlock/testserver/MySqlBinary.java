@@ -68,7 +68,11 @@ record MySqlBinary(Path server) implements DatabaseBinary {
                 "--no-defaults",
                 "--datadir=" + process.data(),
                 "--tmpdir=" + process.data().getParent(),
-                "--innodb-redo-log-capacity=8M",
+                // A full redo log stalls all commits for seconds.
+                "--innodb-redo-log-capacity=64M",
+                "--innodb-doublewrite=OFF",
+                // Saves several thread switches per commit.
+                "--innodb-log-writer-threads=OFF",
                 "--sync-binlog=0"));
         command.addAll(List.of(options));
         return command.toArray(String[]::new);
