@@ -5,7 +5,9 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -72,6 +74,27 @@ public final class RedisClusterExtension extends RedisGroup {
                     .atMost(FORM_TIMEOUT)
                     .until(() -> isFormed(server.text("CLUSTER INFO"), server.text("INFO replication")));
         }
+    }
+
+    /** Waits until all servers are up and agree on the masters. A pause can cause a failover even after it has ended. */
+    public void awaitStable() {
+        await("stable Cluster").pollDelay(Duration.ZERO).atMost(FORM_TIMEOUT).until(this::isStable);
+    }
+
+    private boolean isStable() throws IOException {
+        Set<List<String>> views = new HashSet<>();
+        for (RedisServerProcess server : servers) {
+            String nodes = server.text("CLUSTER NODES");
+            if (nodes.contains(",fail") || !isFormed(server.text("CLUSTER INFO"), server.text("INFO replication"))) {
+                return false;
+            }
+            views.add(nodes.lines()
+                    .filter(node -> node.contains("master"))
+                    .map(node -> node.substring(0, node.indexOf(' ')))
+                    .sorted()
+                    .toList());
+        }
+        return views.size() == 1;
     }
 
     private boolean isFormed(String cluster, String replication) {

@@ -47,6 +47,7 @@ class RedisClusterTests extends ClosingTests {
 
     @BeforeEach
     void open() {
+        CLUSTER.awaitStable();
         redis = closedAfterTheTest(new RedisCluster(CLUSTER.uris()));
         one = closedAfterTheTest(redis.backend());
         two = closedAfterTheTest(redis.backendOfApplication());
