@@ -75,9 +75,10 @@ final class Contention {
                     .mapToObj(i -> i % 2 == 0 ? scene.fixture.one() : scene.fixture.two())
                     .map(client -> CompletableFuture.runAsync(() -> work(client, claimOfTurn, section), threads))
                     .toArray(CompletableFuture[]::new);
+            // Each request has its own timeout, which detects a hang. This one must allow for a busy machine.
             scene.resultOf(
                     CompletableFuture.allOf(workers),
-                    scene.fixture.baseTimeout().multipliedBy(12));
+                    scene.fixture.baseTimeout().multipliedBy(48));
         } finally {
             threads.shutdownNow();
             // Runs after a timeout too, because a violation is the more important failure.
