@@ -4,6 +4,10 @@ import io.distributedlock.Lease;
 import io.distributedlock.LockManager;
 import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.Guarantee;
+import io.distributedlock.autoconfigure.FencingJdbcAutoConfiguration;
+import io.distributedlock.autoconfigure.LockAutoConfiguration;
+import io.distributedlock.autoconfigure.RedisLockAutoConfiguration;
+import io.distributedlock.autoconfigure.ZooKeeperLockAutoConfiguration;
 import io.distributedlock.fencing.Fence;
 import io.distributedlock.fencing.FencingToken;
 import java.io.BufferedReader;
@@ -13,8 +17,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CountDownLatch;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.mongodb.autoconfigure.MongoAutoConfiguration;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
+import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration;
+import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -36,7 +45,18 @@ final class FencedProcess {
     private FencedProcess() {}
 
     @Configuration(proxyBeanMethods = false)
-    @EnableAutoConfiguration(exclude = MongoAutoConfiguration.class)
+    @ImportAutoConfiguration({ // The test class path would also start Hibernate and other libraries.
+        AopAutoConfiguration.class,
+        DataSourceAutoConfiguration.class,
+        DataSourceTransactionManagerAutoConfiguration.class,
+        FencingJdbcAutoConfiguration.class,
+        JdbcTemplateAutoConfiguration.class,
+        LockAutoConfiguration.class,
+        PropertyPlaceholderAutoConfiguration.class,
+        RedisLockAutoConfiguration.class,
+        TransactionAutoConfiguration.class,
+        ZooKeeperLockAutoConfiguration.class
+    })
     @Import(Counters.class)
     static class Application {}
 
