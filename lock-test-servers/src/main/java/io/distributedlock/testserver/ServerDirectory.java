@@ -14,11 +14,15 @@ import java.util.stream.Stream;
  */
 record ServerDirectory(Path path) {
 
+    /** Names another parent directory, such as one in memory. Tests kill processes, but never the machine. */
+    private static final String PARENT_VARIABLE = "LOCK_TEST_DATA_DIR";
+
     /** One of these users exists nearly everywhere. */
     private static final List<String> OTHER_USERS = List.of("postgres", "mysql", "nobody");
 
     static ServerDirectory create(String prefix) throws IOException {
-        return new ServerDirectory(Files.createTempDirectory(prefix));
+        String parent = System.getenv().getOrDefault(PARENT_VARIABLE, System.getProperty("java.io.tmpdir"));
+        return new ServerDirectory(Files.createTempDirectory(Path.of(parent).toAbsolutePath(), prefix));
     }
 
     /**
