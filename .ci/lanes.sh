@@ -44,6 +44,7 @@ expect_no_failed_lane() {
     echo "The lane '$lane' failed in this step, and ended with these lines:"
     grep '^== ' "$work/$lane.log" | tail -n 1
     tail -n 20 "$work/$lane.log"
+    echo "Its test reports are in $work/$lane."
   done
   [ ${#failed_lanes[@]} -eq 0 ]
 }

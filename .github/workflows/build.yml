@@ -17,7 +17,7 @@ jobs:
     # Debian 12's packages are the tested versions in docs/backends.md.
     container:
       image: debian:12
-      options: --init --shm-size=1g
+      options: --init --shm-size=8g
     timeout-minutes: ${{ inputs.all && 150 || 90 }}
     steps:
       - run: apt-get -q update && apt-get -q install -y --no-install-recommends bzip2 ca-certificates curl git gpg gpg-agent procps unzip zip
