@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("timing")
+@Tag("nightly") // tests the benchmarks, not the library
 class LockLoadTests {
 
     private final LockLoad fourThreads = new LockLoad(Threads.platform(), 4, 3, 200_000);
