@@ -16,7 +16,7 @@ public final class SimulatedCandidate {
                 role,
                 listener,
                 timer,
-                task -> timer.schedule(task, Candidate.RETRY_MILLIS, TimeUnit.MILLISECONDS));
+                (delay, task) -> timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS));
     }
 
     public void start() {
