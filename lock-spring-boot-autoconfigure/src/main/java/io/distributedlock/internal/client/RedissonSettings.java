@@ -3,9 +3,9 @@ package io.distributedlock.internal.client;
 import io.distributedlock.internal.diagnostics.InvalidLockConfigurationException;
 import io.distributedlock.redis.RedisLockBackend;
 import io.lettuce.core.RedisCredentials;
-import io.lettuce.core.RedisCredentialsProvider;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.SslVerifyMode;
+import io.lettuce.core.StaticCredentialsProvider;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Objects;
@@ -147,7 +147,7 @@ public final class RedissonSettings {
         if (password != null && !password.toString().isEmpty()) {
             RedisCredentials credentials =
                     RedisCredentials.just(user == null ? null : user.toString(), password.toString());
-            uri.setCredentialsProvider(RedisCredentialsProvider.from(() -> credentials));
+            uri.setCredentialsProvider(new StaticCredentialsProvider(credentials));
         }
     }
 

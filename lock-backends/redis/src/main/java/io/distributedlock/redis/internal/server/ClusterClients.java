@@ -35,7 +35,7 @@ public final class ClusterClients implements AutoCloseable {
 
     /** @param servers the seed nodes, from which the others are discovered */
     public static ClusterClients own(List<RedisURI> servers) {
-        servers.forEach(ConnectionProvider::limitTimeout);
+        servers.forEach(ConnectionProvider::prepare);
         LazyClient<RedisClusterClient> own = new LazyClient<>(() -> {
             RedisClusterClient made = RedisClusterClient.create(servers);
             made.setOptions(
