@@ -18,11 +18,11 @@ CONSTANTS
   InboxFaults,  \* maximum number of inboxes that break or are connected to the wrong server
   Overdue,      \* maximum number of grants that expire before the waiting client receives them
   Moves,        \* maximum number of migrations to a server with another clock (Redis Cluster)
-  (* Variants. The first value of each is implemented; the others are rejected designs or are needed for Redis *)
-  (* Cluster.                                                                                                  *)
-  Accept,       \* "bounded": a notified grant is accepted unless it has expired
+  (* Variants. Unless noted, the first value of each is implemented; the others are rejected designs or are    *)
+  (* needed for Redis Cluster.                                                                                 *)
+  Accept,       \* "bounded": a notified grant is accepted unless it has expired (earlier versions, except in a Cluster)
                 \* "arrival": its lease is counted from the notification's arrival
-                \* "reply": a notification only triggers a retry, after any request in flight (Redis Cluster)
+                \* "reply": a notification only triggers a retry, after any request in flight (implemented)
                 \* "missed": like "reply", but a notification is ignored while a request is in flight
                 \* "holder": the notified token is accepted if the store confirms that the claim holds the lock
   Poll,         \* "head": a retry advances the queue;  "self": it takes a free lock itself;  "never": no polling

@@ -1,6 +1,5 @@
 package io.distributedlock.engine;
 
-import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -68,14 +67,13 @@ class GrantTests {
     @Test
     void nextCallerGetsItsGrantBeforeATimerIsSet() {
         Lease first = engine.acquire(order);
-        CompletableFuture<Lease> here = waiting(order.leaseTime(ofSeconds(30)), lease -> {});
+        CompletableFuture<Lease> here = waiting(order, lease -> {});
 
         release(first);
 
         assertThat(timersSetWhenGranted).isEqualTo(timersSetBefore);
-        assertThat(time.timersSet() - timersSetBefore).as("for its renewal").isEqualTo(1);
-        time.pass(ofMillis(20));
-        assertThat(here.join().remaining()).isEqualTo(ofSeconds(27));
+        time.pass(ofSeconds(3));
+        assertThat(here.join().isHeld()).isTrue();
         here.join().close();
     }
 

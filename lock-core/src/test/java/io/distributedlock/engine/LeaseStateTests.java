@@ -1,7 +1,6 @@
 package io.distributedlock.engine;
 
 import static java.time.Duration.ofMillis;
-import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -178,60 +177,18 @@ class LeaseStateTests {
     }
 
     @Test
-    void successorWithAMuchLongerLeaseTimeIsRenewedSoon() {
-        LeaseState successor = lease.handedOff(ofMinutes(5), at(ofMillis(7)));
-        assertThat(successor.nanosUntilRenewal(at(ofMillis(7))))
-                .isEqualTo(ofMillis(20).toNanos());
-        assertThat(successor.renewalSlackNanos()).isZero();
-    }
-
-    @Test
-    void chainOfSuccessorsDoesNotPostponeTheRenewal() {
-        LeaseState successor = lease.handedOff(ofMinutes(5), at(ofMillis(7)));
-        for (int millis = 8; millis < 30; millis++) {
-            successor = successor.handedOff(ofMinutes(5), at(ofMillis(millis)));
-            assertThat(successor.nanosUntilRenewal(at(ofMillis(27)))).isZero();
-            assertThat(successor.renewalSlackNanos()).isZero();
-        }
-    }
-
-    @Test
-    void successorIsRenewedNoLaterThanThePreviousHolder() {
-        LeaseState shortest = new LeaseState(start, ofMillis(102), start);
-        LeaseState successor = shortest.handedOff(ofSeconds(15), at(ofMillis(24)));
-        assertThat(successor.nanosUntilRenewal(at(ofMillis(34)))).isZero();
-    }
-
-    @Test
-    void successorWithAThirdOfTheShortestLeaseIsRenewedInTime() {
+    void leaseIsHandedOffWhileTwoFifthsOfItAreLeft() {
         LeaseState shortest = new LeaseState(start, ofMillis(100), start);
-        shortest.renewalSent(at(ofMillis(50)));
-        ClockReading last = at(ofMillis(56));
-        assertThat(shortest.isWorthHandingOff(last)).isTrue();
-        assertThat(shortest.isWorthHandingOff(at(ofMillis(57)))).isFalse();
-
-        LeaseState successor = shortest.handedOff(ofSeconds(15), last);
-
-        assertThat(successor.nanosUntilRenewal(last)).isEqualTo(ofMillis(20).toNanos());
-        assertThat(successor.nanosLeft(at(ofMillis(76)))).isEqualTo(ofMillis(14).toNanos());
+        assertThat(shortest.isWorthHandingOff(at(ofMillis(49)))).isTrue();
+        assertThat(shortest.isWorthHandingOff(at(ofMillis(50)))).isFalse();
     }
 
     @Test
-    void successorWithEnoughTimeIsRenewedAsPlanned() {
-        LeaseState successor = lease.handedOff(ofSeconds(30), at(ofSeconds(1)));
+    void successorIsRenewedAsPlanned() {
+        LeaseState successor = lease.copy(at(ofSeconds(1)));
         assertThat(successor.nanosUntilRenewal(at(ofSeconds(1))))
                 .isEqualTo(ofSeconds(9).toNanos());
         assertThat(successor.renewalSlackNanos()).isEqualTo(ofSeconds(3).toNanos());
-    }
-
-    @Test
-    void renewedSuccessorIsRenewedWithOthersAfterwards() {
-        LeaseState successor = lease.handedOff(ofMinutes(5), start);
-        successor.renewalSent(at(ofMillis(20)));
-        successor.renewed(at(ofMillis(20)), ofMinutes(5), ROUND_TRIP, at(ofMillis(22)));
-        assertThat(successor.nanosUntilRenewal(at(ofMillis(20))))
-                .isEqualTo(ofSeconds(100).toNanos());
-        assertThat(successor.renewalSlackNanos()).isEqualTo(ofSeconds(30).toNanos());
     }
 
     @Test

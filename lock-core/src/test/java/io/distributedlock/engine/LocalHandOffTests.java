@@ -200,22 +200,20 @@ class LocalHandOffTests extends EngineFixture {
     }
 
     @Test
-    void leaseIsRenewedForANextCallerWithAMuchLongerLeaseTime() {
+    void callerWithAnotherLeaseTimeGetsASeparateGrant() {
         Lease first = engine.acquire(order.leaseTime(ofSeconds(1)));
         CompletableFuture<Lease> here = engine.acquireAsync(order.leaseTime(ofSeconds(30)));
         first.close();
-        time.pass(ofMillis(19));
-        assertThat(backend.renewals).isEmpty();
-        time.pass(ofMillis(1));
-        assertThat(backend.renewals).hasSize(1);
+
         assertThat(here.join().remaining()).isEqualTo(ofSeconds(27));
         closed(here);
+        assertThat(backend.requests).containsExactly("acquire", "release", "acquire", "release");
     }
 
     @Test
     void leaseIsNotRenewedForCallersThatAreDoneSoon() {
         for (int grant = 0; grant < 10; grant++) {
-            Lease first = engine.acquire(order.leaseTime(ofSeconds(1)));
+            Lease first = engine.acquire(order);
             List<CompletableFuture<Lease>> all = waiting(engine, 5);
             first.close();
             all.forEach(here -> {

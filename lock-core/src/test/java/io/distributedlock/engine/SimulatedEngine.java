@@ -2,6 +2,7 @@ package io.distributedlock.engine;
 
 import io.distributedlock.Lease;
 import io.distributedlock.internal.Environment;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 
@@ -24,6 +25,11 @@ public final class SimulatedEngine {
     /** Like {@link Lease#remaining()}, but never ends the lease, because a paused instance runs no code. */
     public long nanosValid(Lease lease) {
         return ((LeaseHandle) lease).lease().remaining(clock.now()).toNanos();
+    }
+
+    /** The lease time that the caller requested, or else the default. */
+    public static Duration leaseTime(Lease lease) {
+        return ((LeaseHandle) lease).lease().request().leaseTime();
     }
 
     /** Whether a call for one lock got this lease by a repeated request, because it had lost an earlier grant. */

@@ -100,7 +100,8 @@ final class Fairness {
             if (simulation.store.claimsOf(call.lock).stream()
                     .anyMatch(claim -> claim.host() == call.host && claim.waits())) {
                 call.lastSeenInStore = Math.max(now, Faults.HEALED);
-            } else if (now - call.lastSeenInStore > LONGEST_WITHOUT_A_CLAIM) {
+            } else if (now - call.lastSeenInStore - simulation.shortPauses.nanosPausedSince(call.lastSeenInStore)
+                    > LONGEST_WITHOUT_A_CLAIM) {
                 simulation.history.violation(
                         call.lock, "a caller of %s waits for %s without a claim in the store", call.host, call.lock);
             }

@@ -3,6 +3,7 @@ package io.distributedlock.simulation;
 import io.distributedlock.Lease;
 import io.distributedlock.LockMode;
 import io.distributedlock.LockRequest;
+import io.distributedlock.engine.SimulatedEngine;
 
 /** One caller's work under one lease, as the checkers see it. */
 final class Hold {
@@ -40,6 +41,10 @@ final class Hold {
 
     boolean isExclusive() {
         return lease.mode() == LockMode.EXCLUSIVE;
+    }
+
+    long leaseNanos() {
+        return SimulatedEngine.leaseTime(lease).toNanos();
     }
 
     long nanosValid() {

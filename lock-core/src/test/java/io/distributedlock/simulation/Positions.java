@@ -20,8 +20,10 @@ import java.util.concurrent.CompletableFuture;
  */
 final class Positions {
 
-    /** By this time, every live waiter has polled the store since the last fault. */
-    private static final long RECOVERED = Faults.HEALED + 10 * SECONDS;
+    /** Within this time after a fault, every live waiter has polled the store. */
+    private static final long RECOVERY = 10 * SECONDS;
+
+    private static final long RECOVERED = Faults.HEALED + RECOVERY;
 
     private final Simulation simulation;
 
@@ -70,7 +72,8 @@ final class Positions {
             }
             boolean lost = claim.keptUntil() > now
                     ? after.stream().noneMatch(kept -> kept.holder().equals(claim.holder()))
-                    : claim.keptUntil() > RECOVERED;
+                    : claim.keptUntil() > RECOVERED
+                            && simulation.shortPauses.nanosPausedSince(claim.keptUntil() - RECOVERY) == 0;
             if (lost) {
                 simulation.history.violation(lock, "a live waiter lost its position: %s", claim);
             }

@@ -63,6 +63,7 @@ final class Safety {
         checkExclusion(hold);
         checkToken(hold);
         holds.add(hold);
+        simulation.shortPauses.workStarted(hold);
         simulation.faults.aimAtDeadline(hold.instance.host, hold.nanosValid());
     }
 

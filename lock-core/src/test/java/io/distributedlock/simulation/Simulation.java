@@ -23,6 +23,7 @@ final class Simulation {
     final Notes notes = new Notes(history);
     final Leaders leaders = new Leaders(this);
     final Positions positions = new Positions(this);
+    final ShortPauses shortPauses = new ShortPauses(this);
     final List<Instance> instances = new ArrayList<>();
     final Dice dice;
     final Scenario scenario;
@@ -60,7 +61,10 @@ final class Simulation {
         for (int i = 0; i < scenario.instances(); i++) {
             startInstance();
         }
-        scheduler.afterEachEvent(safety::checkDeadlines);
+        scheduler.afterEachEvent(() -> {
+            safety.checkDeadlines();
+            shortPauses.check();
+        });
         scheduler.after(SECONDS, faults::strikeAtRandom);
         if (store.hasQueue()) {
             scheduler.after(Faults.HEALED, fairness::checkWaitersHaveClaims);

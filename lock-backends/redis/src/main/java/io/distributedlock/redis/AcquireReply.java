@@ -10,10 +10,8 @@ sealed interface AcquireReply {
      * Another claim has the lock.
      *
      * @param freeInMillis when the lock expires unless its holder renews it
-     * @param atMicros the server's time
-     * @param lastToken at least every token that the lock has had, and less than every later one
      */
-    record Taken(InQueue inQueue, long freeInMillis, long atMicros, long lastToken) implements AcquireReply {}
+    record Taken(InQueue inQueue, long freeInMillis) implements AcquireReply {}
 
     /** Whether a claim that did not get the lock is in the queue now. */
     enum InQueue {
@@ -48,6 +46,6 @@ sealed interface AcquireReply {
     }
 
     private static Taken taken(InQueue inQueue, String[] field) {
-        return new Taken(inQueue, Long.parseLong(field[1]), Long.parseLong(field[2]), Long.parseLong(field[3]));
+        return new Taken(inQueue, Long.parseLong(field[1]));
     }
 }

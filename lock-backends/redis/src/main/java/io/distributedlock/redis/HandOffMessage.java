@@ -10,12 +10,10 @@ sealed interface HandOffMessage {
     String holder();
 
     /**
-     * The claim has the lock.
-     *
-     * @param atMicros the server's time at the grant
-     * @param leaseMillis the provisional lease, counted from the grant: a short time within which the holder must renew
+     * The claim has the lock, with a provisional lease that its next poll extends. The message's other fields are for
+     * earlier versions, which start to work under that lease.
      */
-    record Granted(String holder, long token, int tokens, long atMicros, long leaseMillis) implements HandOffMessage {}
+    record Granted(String holder, long token) implements HandOffMessage {}
 
     /** The lock may be free after this delay, so the claim should retry then. */
     record RetryLater(String holder, long inMillis) implements HandOffMessage {}
@@ -25,12 +23,7 @@ sealed interface HandOffMessage {
         String[] field = text.split(" ", -1);
         try {
             if (field[0].equals("granted") && field.length == 6) {
-                return new Granted(
-                        FieldCodec.decode(field[1]),
-                        Long.parseLong(field[2]),
-                        Integer.parseInt(field[3]),
-                        Long.parseLong(field[4]),
-                        Long.parseLong(field[5]));
+                return new Granted(FieldCodec.decode(field[1]), Long.parseLong(field[2]));
             }
             if (field[0].equals("look") && field.length == 3) {
                 return new RetryLater(FieldCodec.decode(field[1]), Long.parseLong(field[2]));

@@ -16,7 +16,7 @@ import java.time.Duration;
  */
 record QueueMember(String holder, String terms, int tokens, String info, boolean waits) {
 
-    /** The provisional lease of a hand-off, within which the new holder must renew. */
+    /** The provisional lease of a hand-off, within which the new holder must poll. */
     private static final Duration CLAIM_TIME = Duration.ofSeconds(2);
 
     static QueueMember of(LockClaim claim, String inbox) {

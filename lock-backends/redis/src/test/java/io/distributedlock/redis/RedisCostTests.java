@@ -36,6 +36,9 @@ class RedisCostTests extends AbstractRedisTests {
     private static final int NESTED_PER_PAIR = 8;
     private static final int NESTED_PER_HAND_OFF = 14;
 
+    /** The poll with which the next holder gets its full lease. */
+    private static final int NESTED_PER_POLL = 5;
+
     private RedisLockBackend one;
     private RedisLockBackend two;
 
@@ -101,8 +104,9 @@ class RedisCostTests extends AbstractRedisTests {
 
         RedisCommandCounts cost = redis.counts().since(before);
         assertThat(waiting.get(waiters - 1).join()).isPresent();
-        assertThat(cost.scripts()).isLessThanOrEqualTo(2L * waiters + 2);
-        assertThat(cost.nested()).isLessThanOrEqualTo((long) waiters * NESTED_PER_HAND_OFF + NESTED_PER_PAIR);
+        assertThat(cost.scripts()).isLessThanOrEqualTo(3L * waiters + 2);
+        assertThat(cost.nested())
+                .isLessThanOrEqualTo((long) waiters * (NESTED_PER_HAND_OFF + NESTED_PER_POLL) + NESTED_PER_PAIR);
     }
 
     @ParameterizedTest
@@ -146,8 +150,8 @@ class RedisCostTests extends AbstractRedisTests {
         }
 
         RedisCommandCounts cost = redis.counts().since(before);
-        assertThat(cost.scripts()).isLessThanOrEqualTo(400);
-        assertThat(cost.nested()).isLessThanOrEqualTo(100 * (NESTED_PER_HAND_OFF + NESTED_PER_PAIR));
+        assertThat(cost.scripts()).isLessThanOrEqualTo(500);
+        assertThat(cost.nested()).isLessThanOrEqualTo(100 * (NESTED_PER_HAND_OFF + NESTED_PER_POLL + NESTED_PER_PAIR));
     }
 
     @Test

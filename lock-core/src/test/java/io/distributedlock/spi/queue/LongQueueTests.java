@@ -77,6 +77,18 @@ class LongQueueTests {
     }
 
     @Test
+    void givesAFullLeaseToAClaimThatIsGrantedByAReleaseInTheSameWrite() {
+        QueueBackend instance = store.newInstance();
+        LockGrant before = hold(instance);
+
+        CompletableFuture<Optional<LockGrant>> next = instance.acquire(claim());
+        var unused = instance.release(before.claim(), Duration.ZERO);
+        store.advance(ofSeconds(1));
+
+        assertThat(next.getNow(Optional.empty()).orElseThrow().lease()).isEqualTo(ofSeconds(15));
+    }
+
+    @Test
     void renewsAndReleasesPromptlyWhileACrowdArrives() {
         QueueBackend holder = store.newInstance();
         LockGrant grant = hold(holder);

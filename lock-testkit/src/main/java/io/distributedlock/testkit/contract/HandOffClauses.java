@@ -3,6 +3,7 @@ package io.distributedlock.testkit.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.distributedlock.Lease;
+import io.distributedlock.LockRequest;
 import io.distributedlock.ReleaseOutcome;
 import io.distributedlock.engine.LockEngine;
 import java.time.Duration;
@@ -42,6 +43,24 @@ abstract class HandOffClauses extends ManagerClauses {
             before = after;
         }
         before.release();
+        both.assertNothingIsLeft();
+    }
+
+    @Test
+    @DisplayName("to another instance gives as long a lease as a free lock has")
+    void givesAFullLease() throws Exception {
+        LockRequest request = both.request().leaseTime(Duration.ofSeconds(60));
+        Lease before = one.acquireAsync(request).join();
+        Duration whenFree = before.remaining();
+        CompletableFuture<Duration> atStart = two.acquireAsync(request).thenApply(lease -> {
+            Duration remaining = lease.remaining();
+            lease.releaseAsync();
+            return remaining;
+        });
+        both.awaitWaiter();
+        before.release();
+
+        assertThat(both.resultOf(atStart)).isGreaterThan(whenFree.dividedBy(3));
         both.assertNothingIsLeft();
     }
 
