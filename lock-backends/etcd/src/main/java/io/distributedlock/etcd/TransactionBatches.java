@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -57,7 +58,13 @@ final class TransactionBatches {
     private void sendWaiting() {
         for (List<Pending> batch = take(); !batch.isEmpty(); batch = take()) {
             List<Pending> sent = batch;
-            send(sent).whenComplete((replies, failure) -> ended(sent, replies, failure));
+            CompletableFuture<List<Reply>> request;
+            try {
+                request = send(sent);
+            } catch (Throwable notSent) {
+                request = CompletableFuture.failedFuture(EtcdFailure.of(notSent, connection.address()));
+            }
+            request.whenComplete((replies, failure) -> ended(sent, replies, failure));
         }
     }
 
@@ -65,11 +72,11 @@ final class TransactionBatches {
      * The keys of one request get the same revision, which orders a lock's claims, so each lock occurs once. An expired lease
      * or a full disk fails a whole request, so a batch has one lease, or only deletions.
      */
+    @SuppressWarnings("ReferenceEquality") // the batch holds the same instances, in the same order
     private synchronized List<Pending> take() {
         if (waiting.isEmpty() || inFlight == MAX_IN_FLIGHT) {
             return List.of();
         }
-        inFlight++;
         long lease = waiting.element().transaction().lease();
         Set<String> locks = new HashSet<>();
         List<Pending> batch = new ArrayList<>();
@@ -77,9 +84,17 @@ final class TransactionBatches {
             Pending next = all.next();
             if (locks.add(next.transaction().lock()) && next.transaction().lease() == lease) {
                 batch.add(next);
-                all.remove();
             }
         }
+        // Only now, so that an error above loses neither a transaction nor a slot.
+        Iterator<Pending> all = waiting.iterator();
+        for (int removed = 0; removed < batch.size(); ) {
+            if (all.next() == batch.get(removed)) {
+                all.remove();
+                removed++;
+            }
+        }
+        inFlight++;
         return batch;
     }
 
@@ -119,7 +134,15 @@ final class TransactionBatches {
 
     private void ended(List<Pending> batch, List<Reply> replies, @Nullable Throwable failure) {
         List<Pending> unsent = leave(failure);
-        sendWaiting();
+        try {
+            sendWaiting();
+        } finally {
+            complete(batch, unsent, replies, failure);
+        }
+    }
+
+    private static void complete(
+            List<Pending> batch, List<Pending> unsent, List<Reply> replies, @Nullable Throwable failure) {
         if (failure == null) {
             for (int i = 0; i < batch.size(); i++) {
                 batch.get(i).reply().complete(replies.get(i));

@@ -96,6 +96,7 @@ final class PendingChanges {
 
     synchronized void finished(QueueChange change) {
         running.computeIfPresent(change.name, (name, count) -> count == 1 ? null : count - 1);
+        change.isFinished = true;
         if (change.isDone()) {
             suspects.remove(change.name);
         }
@@ -111,11 +112,13 @@ final class PendingChanges {
      * Takes the next batch.
      *
      * @param until the due entry that the caller has to get taken; {@code null} to take only renewals
+     * @param taken an empty list that receives the changes, so that the caller can fail them if this method throws
      * @return {@code null} if no renewal is left, and that entry has been taken
      */
-    synchronized @Nullable Batch next(@Nullable Entry until) {
+    synchronized @Nullable Batch next(@Nullable Entry until, List<QueueChange> taken) {
         if (!renewals.isEmpty()) {
-            return new Batch(takeRenewals(), true);
+            takeRenewals(taken);
+            return new Batch(taken, true);
         }
         if (until == null || until.taken) {
             return null;
@@ -127,7 +130,8 @@ final class PendingChanges {
             fill(batch, singlesGoFirst ? singles : grouped);
             fill(batch, singlesGoFirst ? grouped : singles);
         }
-        return new Batch(batch.stream().map(this::take).toList(), false);
+        batch.forEach(entry -> take(entry, taken));
+        return new Batch(taken, false);
     }
 
     private void fill(Set<Entry> batch, Set<Entry> due) {
@@ -149,37 +153,38 @@ final class PendingChanges {
                 .allMatch(backend.supportsBatches() ? PendingStep::canRepeat : PendingStep::isIdempotent);
     }
 
-    private List<QueueChange> takeRenewals() {
-        List<String> names = renewals.remove();
-        List<QueueChange> changes = new ArrayList<>();
+    private void takeRenewals(List<QueueChange> taken) {
+        List<String> names = renewals.element();
+        List<List<String>> alone = new ArrayList<>();
         for (String name : names) {
             Entry entry = entries.get(name);
             if (entry != null && (names.size() == 1 || canShareAWrite(entry))) {
-                changes.add(take(entry));
+                take(entry, taken);
             } else if (entry != null) {
-                renewals.addFirst(List.of(name));
+                alone.add(List.of(name));
             }
         }
-        return changes;
+        renewals.remove(); // only now, so that an error leaves the remaining locks to abandon()
+        alone.forEach(renewals::addFirst);
     }
 
-    private QueueChange take(Entry entry) {
+    private void take(Entry entry, List<QueueChange> taken) {
+        taken.add(new QueueChange(backend, entry.name, entry.steps));
         entry.taken = true;
         entries.remove(entry.name);
         singles.remove(entry);
         grouped.remove(entry);
         running.merge(entry.name, 1, Integer::sum);
-        return new QueueChange(backend, entry.name, entry.steps);
     }
 
     /** Takes all renewals and this entry, which can no longer run. */
     synchronized List<QueueChange> abandon(@Nullable Entry entry) {
         List<QueueChange> changes = new ArrayList<>();
         while (!renewals.isEmpty()) {
-            changes.addAll(takeRenewals());
+            takeRenewals(changes);
         }
         if (entry != null && !entry.taken) {
-            changes.add(take(entry));
+            take(entry, changes);
         }
         return changes;
     }

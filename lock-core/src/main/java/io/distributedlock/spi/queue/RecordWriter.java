@@ -127,9 +127,15 @@ final class RecordWriter {
             return;
         }
         long sent = backend.nanoTime();
-        Iterator<WriteResult> results = send(writes).iterator();
-        repliedNanos = backend.nanoTime();
-        writes.forEach((change, write) -> replied(change, write, results.next(), sent));
+        List<WriteResult> replies = send(writes);
+        try {
+            Iterator<WriteResult> results = replies.iterator();
+            repliedNanos = backend.nanoTime();
+            writes.forEach((change, write) -> replied(change, write, results.next(), sent));
+        } catch (Throwable unprocessed) {
+            writes.keySet().forEach(QueueChange::mayBeWritten);
+            throw unprocessed;
+        }
     }
 
     private List<WriteResult> send(SortedMap<QueueChange, Write> writes) throws Exception {
