@@ -1,5 +1,6 @@
 package io.distributedlock.internal.job;
 
+import io.distributedlock.internal.Blocking;
 import io.distributedlock.internal.Environment;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +33,6 @@ class JobTimer {
 
     final void join(CompletableFuture<?> future) {
         environment.beforeBlockingOn(future);
-        future.join();
+        Blocking.join(future);
     }
 }

@@ -43,6 +43,26 @@ final class SkipPolicy {
         return true;
     }
 
+    /** Whether a firing of a job without takeOver is to be skipped, although it has the lock. Logs why. */
+    static boolean skipsWithoutTakeOver(JobSpec job, JobRunner runner, JobState state, Due due, boolean isRetry) {
+        if (!job.runsOncePerDueTime()) {
+            // Such a job relies on its minHoldTime, which a failed run has waived.
+            JobRecord last = state.last();
+            return last != null
+                    && last.outcome() == JobRecord.Outcome.FAILED
+                    && skips(job, runner, state, due, false, isRetry);
+        }
+        RunStart open = state.open();
+        if (open != null && open.due().equals(due.time()) && !isRetry) {
+            log.warn(
+                    "Skipped {}, due {}: its run has started, but no end is recorded. Set takeOver = true to repeat such runs",
+                    job.method(),
+                    due.time());
+            return true;
+        }
+        return skips(job, runner, state, due, false, isRetry);
+    }
+
     /**
      * Whether a run must not be repeated.
      *

@@ -50,12 +50,21 @@ public final class SimulatedJob implements JobRunner {
         }
 
         @Override
-        public Object skip(LockNotAcquiredException cause) {
-            throw new AssertionError("A job with takeOver must stand by", cause);
+        public @Nullable Object skip(LockNotAcquiredException cause) {
+            if (spec.takesOver()) {
+                throw new AssertionError("A job with takeOver must stand by", cause);
+            }
+            return null;
         }
     };
 
-    public SimulatedJob(Node node, LockEngine engine, JobSchedule schedule, LockRequest lock, Application application) {
+    public SimulatedJob(
+            Node node,
+            LockEngine engine,
+            JobSchedule schedule,
+            LockRequest lock,
+            boolean takesOver,
+            Application application) {
         JobTimer timer = new JobTimer(node) {
             @Override
             Executor delayed(Duration delay, Executor executor) {
@@ -64,7 +73,7 @@ public final class SimulatedJob implements JobRunner {
         };
         this.node = node;
         this.application = application;
-        this.spec = new JobSpec(METHOD, schedule, true, engine, lock);
+        this.spec = new JobSpec(METHOD, schedule, takesOver, engine, lock);
         this.runs = new JobRuns(node::startThread, application::isStopping, timer);
         this.timetable = new Timetable(timer);
     }

@@ -62,7 +62,7 @@ final class Instance implements SimulatedJob.Application {
         this.engine = newEngine();
         this.scheduler = new Scheduler(node, scenario.schedulerThreads());
         LockRequest lock = LockRequest.of(LOCK).waitTime(Duration.ZERO).minHoldTime(scenario.minHoldTime());
-        this.job = new SimulatedJob(node, engine, scenario.schedule(), lock, this);
+        this.job = new SimulatedJob(node, engine, scenario.schedule(), lock, scenario.takesOver(), this);
     }
 
     private LockEngine newEngine() {
@@ -95,8 +95,10 @@ final class Instance implements SimulatedJob.Application {
         }
         if (scenario.isCron()) {
             scheduleCron(scenario.trigger(), new SimpleTriggerContext(node.withZone(ZoneOffset.UTC)));
-            job.resume();
-            expectResumption();
+            if (scenario.takesOver()) {
+                job.resume();
+                expectResumption();
+            }
         } else {
             job.planAfter(Duration.ZERO);
             schedulePeriodic(world.now());

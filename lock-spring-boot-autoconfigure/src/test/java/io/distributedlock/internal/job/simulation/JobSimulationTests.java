@@ -12,6 +12,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggerConfiguration;
 import org.springframework.boot.logging.LoggingSystem;
@@ -39,11 +41,12 @@ class JobSimulationTests {
         logging.setLogLevel(LOGGER, level);
     }
 
-    @Test
+    @ParameterizedTest(name = "takeOver = {0}")
+    @ValueSource(booleans = {true, false})
     @Timeout(value = 1, unit = TimeUnit.DAYS) // any number of seeds
-    void noSeedViolatesAnInvariant() {
+    void noSeedViolatesAnInvariant(boolean takesOver) {
         for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
-            World run = Simulation.run(seed);
+            World run = Simulation.run(seed, takesOver);
             if (!run.violations.isEmpty()) {
                 fail(
                         "Seed %d: %s%n%s%nTo replay it: ./mvnw -pl lock-spring-boot-autoconfigure -am test"
@@ -64,7 +67,7 @@ class JobSimulationTests {
 
     private static List<String> historyOfSomeSeeds() {
         return LongStream.range(0, 5)
-                .mapToObj(Simulation::run)
+                .mapToObj(seed -> Simulation.run(seed, true))
                 .flatMap(run -> run.history.stream())
                 .toList();
     }

@@ -73,8 +73,11 @@ final class Ledger {
         attempt.instance = instance;
         attempt.due = due;
         attempt.isRunning = true;
-        if (scenario.isCron() && isSettled(due)) {
+        if (scenario.isCron() && isSettled(due) && knowsRecords(attempt)) {
             world.violation("%s repeats %s, which is recorded", instance, due);
+        }
+        if (!scenario.takesOver() && isLatestStart(due, token) && knowsRecords(attempt)) {
+            world.violation("%s repeats %s, whose start is recorded", instance, due);
         }
         if (!scenario.isCron()) {
             checkPeriod(instance);
@@ -86,6 +89,23 @@ final class Ledger {
         if (earlier >= MAX_ATTEMPTS) {
             world.violation("%s starts %s after %d attempts", instance, due, earlier);
         }
+    }
+
+    private boolean isLatestStart(Instant due, long token) {
+        return attempts
+                .headMap(token, false)
+                .tailMap(Math.min(lastRecorded, token - 1), false)
+                .descendingMap()
+                .values()
+                .stream()
+                .filter(other -> other.isStartStored)
+                .limit(1)
+                .anyMatch(other -> due.equals(other.due));
+    }
+
+    /** The guide admits that a job without takeOver also runs if its records cannot be read. */
+    private boolean knowsRecords(Attempt attempt) {
+        return scenario.takesOver() || attempt.instance.isUndisturbed();
     }
 
     /** Spring spaces the runs of one instance. A timer may be a tenth of the period early. */
@@ -174,7 +194,9 @@ final class Ledger {
             world.log("recorded late");
         }
         if (ended.isStartSent || record.outcome() == Outcome.DONE) {
-            if (record.outcome() != ended.outcome || !record.due().equals(ended.due)) {
+            // Without takeOver, a run also fails if it is interrupted or cannot reach its checkpoint.
+            Outcome outcome = ended.outcome == null && !scenario.takesOver() ? Outcome.FAILED : ended.outcome;
+            if (record.outcome() != outcome || !record.due().equals(ended.due)) {
                 world.violation(
                         "The run of %s, whose outcome is %s, is recorded as %s", ended.due, ended.outcome, record);
             }
@@ -262,6 +284,9 @@ final class Ledger {
     List<String> outstanding(Instant until) {
         if (lastRecordedAt.isBefore(until)) {
             return List.of("No run has ended since " + lastRecordedAt);
+        }
+        if (!scenario.takesOver()) {
+            return List.of(); // a run may be lost
         }
         List<String> open = unrecordedRuns();
         Instant first = firstKnownDueTime();

@@ -10,6 +10,7 @@ import org.springframework.scheduling.support.CronTrigger;
 
 /** The settings of one seed. */
 record Scenario(
+        boolean takesOver,
         Timing timing,
         Duration period,
         int instances,
@@ -32,9 +33,10 @@ record Scenario(
         LONG_TASKS
     }
 
-    static Scenario random(World world) {
+    static Scenario random(World world, boolean takesOver) {
         return new Scenario(
-                world.oneIn(3) ? world.oneOf(Timing.FIXED_RATE, Timing.FIXED_DELAY) : Timing.CRON,
+                takesOver,
+                takesOver && world.oneIn(3) ? world.oneOf(Timing.FIXED_RATE, Timing.FIXED_DELAY) : Timing.CRON,
                 Duration.ofSeconds(world.oneOf(20, 30, 60)),
                 world.oneOf(1, 2, 2, 3, 3, 4),
                 world.oneOf(1, 1, 1, 2),

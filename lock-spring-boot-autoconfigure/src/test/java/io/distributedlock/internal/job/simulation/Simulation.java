@@ -32,17 +32,17 @@ final class Simulation {
     /** One in this many steps of a run is hit by a fault. */
     private final int aim;
 
-    private Simulation(long seed) {
+    private Simulation(long seed, boolean takesOver) {
         world = new World(seed);
-        scenario = Scenario.random(world);
+        scenario = Scenario.random(world, takesOver);
         ledger = new Ledger(world, scenario);
         store = new Store(world, ledger, scenario.latencyMillis());
         faultsEnd = World.START.plus(scenario.period().multipliedBy(PERIODS_WITH_FAULTS));
         aim = world.oneOf(4, 10, 40);
     }
 
-    static World run(long seed) {
-        Simulation simulation = new Simulation(seed);
+    static World run(long seed, boolean takesOver) {
+        Simulation simulation = new Simulation(seed, takesOver);
         try {
             simulation.run();
         } finally {

@@ -1,0 +1,146 @@
+package io.distributedlock.internal.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.distributedlock.LockInfo;
+import io.distributedlock.spi.LockBackend;
+import io.distributedlock.spi.support.ForwardingLockBackend;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+/** An instance fires a job without takeOver when the lock of the first run is free again. */
+@ExtendWith(OutputCaptureExtension.class)
+class LateFiringTests extends JobFixture {
+
+    @BeforeEach
+    void withoutTakeOver() {
+        takeOver = false;
+    }
+
+    @Test
+    void completedDueTimeIsSkipped() {
+        one.runAt(DUE);
+        two.runAt(DUE.plusSeconds(35));
+        assertThat(runs).containsExactly("one");
+
+        two.runAt(DUE.plusSeconds(60));
+        assertThat(runs).containsExactly("one", "two");
+    }
+
+    @Test
+    void skippedFiringDoesNotKeepTheLockFromTheNextRun() {
+        one.runAt(DUE);
+        lock = lock.minHoldTime(Duration.ofSeconds(30));
+
+        two.runAt(DUE.plusSeconds(50));
+        one.runAt(DUE.plusSeconds(60));
+
+        assertThat(runs).containsExactly("one", "one");
+    }
+
+    @Test
+    void instanceWhoseClockIsBehindSkipsEachCompletedDueTime() {
+        one.runAt(DUE);
+        one.runAt(DUE.plusSeconds(60));
+
+        two.runAt(DUE);
+        two.runAt(DUE.plusSeconds(60));
+
+        assertThat(runs).containsExactly("one", "one");
+    }
+
+    @Test
+    void dueTimeThatNoInstanceHasRunIsRunLate() {
+        one.runAt(DUE);
+
+        two.runAt(DUE.plusSeconds(95));
+
+        assertThat(runs).containsExactly("one", "two");
+    }
+
+    /** The work may be complete, with only its record missing. */
+    @Test
+    void runWithoutARecordedEndIsNotRepeated(CapturedOutput log) {
+        method = "unended()";
+        die(DUE, dying -> {});
+
+        two.runAt(DUE.plusSeconds(35));
+        assertThat(runs).containsExactly("dying");
+        assertThat(log).contains("Skipped unended(), due " + DUE + ": its run has started");
+
+        two.runAt(DUE.plusSeconds(60));
+        assertThat(runs).containsExactly("dying", "two");
+    }
+
+    @Test
+    void retryRepeatsARunThatLostItsLock() {
+        die(DUE, dying -> {});
+        isRetry = true;
+
+        two.runAt(DUE.plusSeconds(1));
+
+        assertThat(runs).containsExactly("dying", "two");
+    }
+
+    @Test
+    void jobThatWaitsForItsTurnRunsOnEachInstance() {
+        lock = lock.waitTime(Duration.ofSeconds(10));
+
+        one.runAt(DUE);
+        two.runAt(DUE);
+
+        assertThat(runs).containsExactly("one", "two");
+    }
+
+    @Test
+    void periodicJobReliesOnItsMinHoldTime() {
+        schedule = "afterAMinute";
+
+        one.runAt(DUE);
+        two.runAt(DUE.plusSeconds(35));
+
+        assertThat(runs).containsExactly("one", "two");
+    }
+
+    @Test
+    void lateFiringWarnsIfTheStoreHasNoNotes(CapturedOutput log) {
+        assertWarnsOnlyIfLate("withoutNotes()", new UnsupportedOperationException("no notes"), log);
+    }
+
+    @Test
+    void lateFiringWarnsIfTheRecordCannotBeRead(CapturedOutput log) {
+        assertWarnsOnlyIfLate("unreadable()", new IllegalStateException("no reply"), log);
+    }
+
+    private void assertWarnsOnlyIfLate(String name, RuntimeException failure, CapturedOutput log) {
+        method = name;
+        lock = lock.minHoldTime(Duration.ofSeconds(30));
+        LockBackend client = store.anotherClient();
+        Instance late = new Instance("late", new ForwardingLockBackend() {
+            @Override
+            protected LockBackend delegate() {
+                return client;
+            }
+
+            @Override
+            public CompletableFuture<Optional<LockInfo.Note>> note(String note, long reader) {
+                return CompletableFuture.failedFuture(failure);
+            }
+        });
+
+        late.runAt(DUE.plusSeconds(29));
+        assertThat(log).doesNotContain(name + ", due");
+        late.engine.forceRelease(JOB);
+        late.runAt(DUE.plusSeconds(95));
+        late.engine.close();
+
+        assertThat(runs).containsExactly("late", "late");
+        assertThat(log).contains(name + ", due " + DUE.plusSeconds(60) + ", may run twice: it starts 35s late");
+    }
+}
