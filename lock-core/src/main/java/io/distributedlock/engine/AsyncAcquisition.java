@@ -57,7 +57,7 @@ final class AsyncAcquisition<L extends Lease> {
         Waiter waiter;
         try {
             waiter = acquirer.enter(request, List.of(), since);
-        } catch (RuntimeException e) {
+        } catch (Throwable e) {
             acquirer.leave(request, 1);
             throw e;
         }
@@ -98,7 +98,7 @@ final class AsyncAcquisition<L extends Lease> {
         ClockReading since = clock.now();
         try {
             send(acquirer.withinTimeLeft(request, start, lost), since);
-        } catch (RuntimeException e) {
+        } catch (Throwable e) { // the caller waits for the future only
             refuse(request, since, e);
         }
     }

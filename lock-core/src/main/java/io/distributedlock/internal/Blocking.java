@@ -6,13 +6,15 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Blocks an application's thread until a future is complete, and does nothing else on that thread.
  *
- * <p>The methods of {@link CompletableFuture} cooperate with a {@code ForkJoinPool}: they run the thread's queued tasks, which
+ * <p>On a thread of a {@code ForkJoinPool}, the methods of {@link CompletableFuture} run the thread's queued tasks, which
  * could re-enter the caller's locks or wait for them, and they throw when the pool cannot start a spare thread.
  */
 public final class Blocking {
@@ -23,7 +25,7 @@ public final class Blocking {
     public static <T extends @Nullable Object> T get(CompletableFuture<T> future)
             throws InterruptedException, ExecutionException {
         if (!future.isDone()) {
-            endOf(future).await();
+            await(endOf(future), null);
         }
         return future.get();
     }
@@ -31,7 +33,7 @@ public final class Blocking {
     /** Like {@link CompletableFuture#get(long, java.util.concurrent.TimeUnit)}. */
     public static <T extends @Nullable Object> T get(CompletableFuture<T> future, Duration timeout)
             throws InterruptedException, ExecutionException, TimeoutException {
-        if (!future.isDone() && !endOf(future).await(NANOSECONDS.convert(timeout), NANOSECONDS)) {
+        if (!future.isDone() && !await(endOf(future), timeout)) {
             throw new TimeoutException();
         }
         return future.get();
@@ -39,26 +41,29 @@ public final class Blocking {
 
     /** Like {@link CompletableFuture#join()}: an interrupt does not end the wait, and its flag is restored afterwards. */
     public static <T extends @Nullable Object> T join(CompletableFuture<T> future) {
-        awaitUninterruptibly(future, Duration.ofNanos(Long.MAX_VALUE));
+        awaitUninterruptibly(future, null);
         return future.join();
     }
 
     /**
      * Waits for any outcome. An interrupt does not end the wait, and its flag is restored afterwards.
      *
+     * @param timeout {@code null} = no limit
      * @return whether the future is complete
      */
-    public static boolean awaitUninterruptibly(CompletableFuture<?> future, Duration timeout) {
+    public static boolean awaitUninterruptibly(CompletableFuture<?> future, @Nullable Duration timeout) {
         if (future.isDone()) {
             return true;
         }
         CountDownLatch end = endOf(future);
-        long until = Environment.SYSTEM.nanoTime() + NANOSECONDS.convert(timeout);
+        long began = Environment.SYSTEM.nanoTime();
         boolean interrupted = false;
         try {
             while (true) {
                 try {
-                    return end.await(until - Environment.SYSTEM.nanoTime(), NANOSECONDS);
+                    Duration left = timeout == null ? null : timeout.minusNanos(Environment.SYSTEM.nanoTime() - began);
+                    // A pool that is stopping reports an interrupt each time.
+                    return interrupted ? park(end, left) : await(end, left);
                 } catch (InterruptedException e) {
                     interrupted = true;
                 }
@@ -68,6 +73,35 @@ public final class Blocking {
                 Thread.currentThread().interrupt();
             }
         }
+    }
+
+    /** Lets a pool start a spare thread if it can: the lock's holder may need that pool to finish its work. */
+    private static boolean await(CountDownLatch end, @Nullable Duration timeout) throws InterruptedException {
+        try {
+            ForkJoinPool.managedBlock(new ForkJoinPool.ManagedBlocker() {
+                @Override
+                public boolean block() throws InterruptedException {
+                    park(end, timeout);
+                    return true;
+                }
+
+                @Override
+                public boolean isReleasable() {
+                    return end.getCount() == 0;
+                }
+            });
+            return end.getCount() == 0;
+        } catch (RejectedExecutionException noSpareThread) {
+            return park(end, timeout);
+        }
+    }
+
+    private static boolean park(CountDownLatch end, @Nullable Duration timeout) throws InterruptedException {
+        if (timeout == null) {
+            end.await();
+            return true;
+        }
+        return end.await(NANOSECONDS.convert(timeout), NANOSECONDS);
     }
 
     private static CountDownLatch endOf(CompletableFuture<?> future) {

@@ -27,7 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ForkJoinPool.ManagedBlocker;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -417,7 +417,8 @@ class CallEndTests extends EngineFixture {
         }
 
         private boolean waitsForAFuture() {
-            return LockSupport.getBlocker(thread) instanceof ManagedBlocker;
+            Object blocker = LockSupport.getBlocker(thread);
+            return blocker != null && blocker.getClass().getEnclosingClass() == CountDownLatch.class;
         }
 
         void whileWaiting(Runnable action) {

@@ -2,6 +2,7 @@ package io.distributedlock.internal.lease;
 
 import io.distributedlock.Lease;
 import io.distributedlock.ReleaseOutcome;
+import io.distributedlock.internal.Blocking;
 import io.distributedlock.internal.Burst;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,8 +74,8 @@ public final class GroupRelease {
         }
         // A batch that is already complete did not wait for the store, so it cannot throttle the next one.
         boolean isPaced = !batch.isDone();
-        return batch.handle((done, failure) ->
-                        failure == null && sent.stream().noneMatch(reply -> reply.join() == ReleaseOutcome.UNKNOWN))
+        return batch.handle((done, failure) -> failure == null
+                        && sent.stream().noneMatch(reply -> Blocking.join(reply) == ReleaseOutcome.UNKNOWN))
                 .thenCompose(replies -> releaseAsync(leases.subList(0, end), isPaced && replies ? AT_ONCE : end))
                 .thenCompose(rest -> batch);
     }
