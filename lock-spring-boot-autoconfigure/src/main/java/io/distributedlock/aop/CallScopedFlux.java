@@ -21,7 +21,7 @@ final class CallScopedFlux<T> extends FluxOperator<T, T> {
 
     @Override
     public void subscribe(CoreSubscriber<? super T> subscriber) {
-        try (AsyncCall.Scope scope = call.enter()) {
+        try (AsyncCall.Scope scope = call.ensureEntered()) {
             source.subscribe(new Boundary<>(subscriber, call));
         }
     }
@@ -73,7 +73,7 @@ final class CallScopedFlux<T> extends FluxOperator<T, T> {
 
         @Override
         public void request(long count) {
-            try (AsyncCall.Scope scope = call.enter()) {
+            try (AsyncCall.Scope scope = call.ensureEntered()) {
                 upstream.request(count);
             }
         }

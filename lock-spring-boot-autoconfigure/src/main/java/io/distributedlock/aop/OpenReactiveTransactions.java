@@ -1,6 +1,7 @@
 package io.distributedlock.aop;
 
 import io.distributedlock.Lease;
+import io.distributedlock.internal.fencing.ReactiveTransactionRegistry;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -11,14 +12,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 
-/**
- * Tracks the reactive transactions that are open under or around a lock. Such a transaction lives in the Reactor context, which a
- * plain method like {@code leaveNote} cannot read.
- */
+/** Reports the reactive transactions that begin under a lock to the {@link ReactiveTransactionRegistry}. */
 final class OpenReactiveTransactions implements TransactionExecutionListener {
-
-    /** Static like Spring's own transaction state. Keys are weak: a cancelled transaction may not report its end. */
-    private static final Map<Object, List<Lease>> OPEN = Collections.synchronizedMap(new WeakHashMap<>());
 
     private final Map<TransactionExecution, List<Lease>> beginning = Collections.synchronizedMap(new WeakHashMap<>());
     private final Supplier<List<Lease>> current;
@@ -26,20 +21,6 @@ final class OpenReactiveTransactions implements TransactionExecutionListener {
     /** @param current the leases of the calling thread */
     OpenReactiveTransactions(Supplier<List<Lease>> current) {
         this.current = current;
-    }
-
-    static void opened(Object transaction, List<Lease> leases) {
-        OPEN.put(transaction, leases);
-    }
-
-    static void completed(Object transaction) {
-        OPEN.remove(transaction);
-    }
-
-    static boolean involve(Lease lease) {
-        synchronized (OPEN) {
-            return OPEN.values().stream().flatMap(List::stream).anyMatch(held -> Leases.haveSameGrant(held, lease));
-        }
     }
 
     /** The leases are read here, because afterBegin runs on a thread of the database client. */
@@ -58,17 +39,17 @@ final class OpenReactiveTransactions implements TransactionExecutionListener {
     public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
         List<Lease> leases = beginning.remove(transaction);
         if (leases != null && failure == null) {
-            opened(transaction, leases);
+            ReactiveTransactionRegistry.opened(transaction, leases);
         }
     }
 
     @Override
     public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
-        completed(transaction);
+        ReactiveTransactionRegistry.completed(transaction);
     }
 
     @Override
     public void afterRollback(TransactionExecution transaction, @Nullable Throwable failure) {
-        completed(transaction);
+        ReactiveTransactionRegistry.completed(transaction);
     }
 }

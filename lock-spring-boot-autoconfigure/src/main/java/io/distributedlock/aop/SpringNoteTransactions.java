@@ -1,6 +1,7 @@
 package io.distributedlock.aop;
 
 import io.distributedlock.Lease;
+import io.distributedlock.internal.fencing.ReactiveTransactionRegistry;
 import io.distributedlock.internal.lease.NoteTransactions;
 import java.util.List;
 import org.springframework.core.Ordered;
@@ -12,7 +13,7 @@ final class SpringNoteTransactions implements NoteTransactions {
 
     @Override
     public boolean mustWait(Lease lease) {
-        if (OpenReactiveTransactions.involve(lease)) {
+        if (ReactiveTransactionRegistry.involves(lease.holder(), lease.fencingToken())) {
             throw new IllegalStateException(
                     "Cannot leave a note of lock '%s' while a reactive transaction is open: the note would survive a rollback. Call leaveNote after the transaction has completed, for example in then(...) or after the transactional suspend function has returned"
                             .formatted(lease.name()));
