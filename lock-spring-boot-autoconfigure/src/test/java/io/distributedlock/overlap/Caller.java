@@ -1,0 +1,37 @@
+package io.distributedlock.overlap;
+
+import static java.util.concurrent.TimeUnit.MINUTES;
+
+import io.distributedlock.spi.support.DaemonThreads;
+import java.util.concurrent.ForkJoinPool;
+
+/** The thread that calls the locked code. */
+enum Caller {
+    PLATFORM,
+    VIRTUAL,
+    /** The only thread of a pool that cannot add a spare one. */
+    FORK_JOIN;
+
+    boolean exists() {
+        return this != VIRTUAL || Runtime.version().feature() >= 21;
+    }
+
+    void start(Runnable call) throws ReflectiveOperationException {
+        switch (this) {
+            case PLATFORM -> DaemonThreads.start("caller", call);
+            case VIRTUAL ->
+                Thread.class.getMethod("startVirtualThread", Runnable.class).invoke(null, call);
+            case FORK_JOIN -> {
+                ForkJoinPool pool = new ForkJoinPool(
+                        1, ForkJoinPool.defaultForkJoinWorkerThreadFactory, null, false, 1, 1, 1, null, 1, MINUTES);
+                pool.execute(() -> {
+                    try {
+                        call.run();
+                    } finally {
+                        pool.shutdown();
+                    }
+                });
+            }
+        }
+    }
+}

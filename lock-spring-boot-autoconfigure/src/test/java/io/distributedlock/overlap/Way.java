@@ -1,0 +1,41 @@
+package io.distributedlock.overlap;
+
+/** How the application runs its work under a lock. */
+public enum Way {
+    BLOCKING,
+    WITH_LOCK,
+    AS_LOCK,
+    ASYNC,
+    /** The method does its work, and returns a completed future. */
+    FUTURE,
+    /** The method returns the future of an executor's task. */
+    FUTURE_ON_EXECUTOR,
+    /** The method does its work, and returns a stream. */
+    MONO,
+    /** The stream does the work when it is subscribed to. */
+    FLUX,
+    /** The stream switches threads, and then does the work or begins its transaction. */
+    MONO_ON_SCHEDULER,
+    COROUTINE,
+    FLOW,
+    JOB,
+    RUN_IF_LEADER,
+    /** The work starts with the granted event, and the listener of the revoked event waits for its end. */
+    LEADER_EVENTS;
+
+    boolean isLeader() {
+        return this == RUN_IF_LEADER || this == LEADER_EVENTS;
+    }
+
+    boolean isKotlin() {
+        return this == COROUTINE || this == FLOW;
+    }
+
+    boolean isStream() {
+        return this == MONO || this == FLUX || this == MONO_ON_SCHEDULER || isKotlin();
+    }
+
+    boolean hasResult() {
+        return isStream() || this == ASYNC || this == FUTURE || this == FUTURE_ON_EXECUTOR;
+    }
+}
