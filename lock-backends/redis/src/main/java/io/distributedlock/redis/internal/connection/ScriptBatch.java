@@ -61,15 +61,24 @@ final class ScriptBatch extends CommandArgs<String, String> implements EvalComma
 
     void sendOn(RedisAsyncCommands<String, String> redis) {
         sendOn(redis, (replies, failure) -> {
-            if (failure != null && all().size() > 1) {
-                failed.accept(failure);
-            }
-            if (failure != null && ErrorReply.of(Causes.unwrap(failure)) == ErrorReply.CROSS_SLOT) {
-                all().forEach(request -> request.sendOn(redis)); // none of them was run
-            } else {
-                complete(replies, failure);
+            try {
+                replied(redis, replies, failure);
+            } catch (Throwable unexpected) {
+                complete(null, unexpected); // has no effect on the requests that have their result
             }
         });
+    }
+
+    private void replied(
+            RedisAsyncCommands<String, String> redis, @Nullable List<Object> replies, @Nullable Throwable failure) {
+        if (failure != null && all().size() > 1) {
+            failed.accept(failure);
+        }
+        if (failure != null && ErrorReply.of(Causes.unwrap(failure)) == ErrorReply.CROSS_SLOT) {
+            all().forEach(request -> request.sendOn(redis)); // none of them was run
+        } else {
+            complete(replies, failure);
+        }
     }
 
     @Override
