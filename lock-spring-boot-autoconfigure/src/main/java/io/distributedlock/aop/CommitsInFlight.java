@@ -25,6 +25,7 @@ final class CommitsInFlight {
     private final Set<CompletableFuture<Boolean>> ends = Collections.newSetFromMap(new WeakHashMap<>());
 
     /** @param end completes when the commit has ended */
+    @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
     void add(CompletableFuture<Boolean> end) {
         synchronized (ends) {
             ends.add(end);
