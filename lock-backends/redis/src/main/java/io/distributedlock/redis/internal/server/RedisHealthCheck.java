@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /** Measures the round trip to a server, and finds settings that endanger locks. */
@@ -43,7 +44,8 @@ public final class RedisHealthCheck {
         CompletableFuture<List<String>> findings = connection.send(redis -> config(redis, "maxmemory*")
                 .thenCombine(needsData ? config(redis, "append*") : none(), RedisHealthCheck::both)
                 .thenCombine(inCluster ? config(redis, COVERAGE) : none(), RedisHealthCheck::both)
-                .thenApply(RedisHealthCheck::findings));
+                .thenCompose(config -> withInfo(redis, config))
+                .thenApply(this::findings));
         return connection
                 .send(RedisHealthCheck::time)
                 .thenCombine(
@@ -67,14 +69,66 @@ public final class RedisHealthCheck {
                 .toCompletableFuture();
     }
 
-    /** Returns an empty map if the user may not read the configuration. A timeout must not pass for a reply. */
     private static CompletableFuture<Map<String, String>> config(
             RedisAsyncCommands<String, String> redis, String parameter) {
-        return redis.configGet(parameter)
-                .toCompletableFuture()
+        return unlessRefused(redis.configGet(parameter));
+    }
+
+    /** Returns an empty map if the user may not run the command. A timeout must not pass for a reply. */
+    private static CompletableFuture<Map<String, String>> unlessRefused(CompletionStage<Map<String, String>> reply) {
+        return reply.toCompletableFuture()
                 .exceptionallyCompose(failure -> Causes.unwrap(failure) instanceof RedisCommandExecutionException
                         ? none()
                         : CompletableFuture.failedFuture(failure));
+    }
+
+    /** Managed services have no {@code CONFIG}, but show some of the settings in {@code INFO}. */
+    private CompletableFuture<Map<String, String>> withInfo(
+            RedisAsyncCommands<String, String> redis, Map<String, String> config) {
+        if (unknown(config).isEmpty()) {
+            return CompletableFuture.completedFuture(config);
+        }
+        return info(redis, "memory")
+                .thenCombine(needsData ? info(redis, "persistence") : none(), RedisHealthCheck::both)
+                .thenApply(info -> both(info, config));
+    }
+
+    private static CompletableFuture<Map<String, String>> info(
+            RedisAsyncCommands<String, String> redis, String section) {
+        return unlessRefused(redis.info(section).thenApply(text -> {
+            Map<String, String> settings = new HashMap<>();
+            text.lines()
+                    .map(line -> line.split(":", 2))
+                    .filter(field -> field.length == 2)
+                    .forEach(field -> {
+                        switch (field[0]) {
+                            case "maxmemory" -> settings.put("maxmemory", field[1]);
+                            case "maxmemory_policy" -> settings.put("maxmemory-policy", field[1]);
+                            case "aof_enabled" -> settings.put("appendonly", field[1].equals("0") ? "no" : "yes");
+                            default -> {}
+                        }
+                    });
+            return settings;
+        }));
+    }
+
+    /** Returns the settings that matter and could not be read. */
+    private List<String> unknown(Map<String, String> config) {
+        List<String> needed = new ArrayList<>();
+        if (!"0".equals(config.get("maxmemory"))) {
+            needed.add("maxmemory-policy");
+        }
+        if (needsData) {
+            needed.add("appendonly");
+        }
+        if (needsData && !"no".equals(config.get("appendonly"))) {
+            needed.add("appendfsync");
+        }
+        if (inCluster) {
+            needed.add(COVERAGE);
+        }
+        needed.removeAll(config.keySet());
+        return needed;
     }
 
     private static CompletableFuture<Map<String, String>> none() {
@@ -87,11 +141,10 @@ public final class RedisHealthCheck {
         return all;
     }
 
-    static List<String> findings(Map<String, String> config) {
+    private List<String> findings(Map<String, String> config) {
         List<String> findings = new ArrayList<>();
         String policy = config.getOrDefault("maxmemory-policy", "noeviction");
-        if (!policy.equals("noeviction")
-                && !config.getOrDefault("maxmemory", "0").equals("0")) {
+        if (!policy.equals("noeviction") && !"0".equals(config.get("maxmemory"))) {
             findings.add("maxmemory-policy is %s: Redis may evict a lock that is held; set it to noeviction"
                     .formatted(policy));
         }
@@ -106,6 +159,12 @@ public final class RedisHealthCheck {
         if (config.getOrDefault(COVERAGE, "no").equals("yes")) {
             findings.add("cluster-require-full-coverage is yes: while one server is down and not replaced, all others"
                     + " refuse renewals, and their locks are lost as well; set it to no");
+        }
+        List<String> unknown = unknown(config);
+        if (!unknown.isEmpty()) {
+            findings.add(
+                    "these settings are unknown, because the server does not show them to this user: %s; allow CONFIG GET, or compare them with docs/operations/redis.md"
+                            .formatted(String.join(", ", unknown)));
         }
         return findings;
     }

@@ -110,8 +110,10 @@ class RedisHealthCheckTests extends AbstractRedisTests {
     }
 
     @Test
-    void aUserWithoutAdminPermissionsCanLockAndGetsNoFindings() {
+    void aUserWithoutAdminPermissionsCanLockAndGetsFindingsFromInfo() {
         redis.commands().configSet("appendonly", "no");
+        redis.commands().configSet("maxmemory-policy", "volatile-lru");
+        redis.commands().configSet("maxmemory", "100mb");
         redis.commands()
                 .aclSetuser(
                         "locker",
@@ -126,7 +128,12 @@ class RedisHealthCheckTests extends AbstractRedisTests {
                 .withAuthentication("locker", "secret")
                 .build();
 
-        assertThat(check(uri).findings()).isEmpty();
+        assertThat(check(uri).findings())
+                .satisfiesExactly(
+                        eviction -> assertThat(eviction).contains("maxmemory-policy is volatile-lru"),
+                        persistence -> assertThat(persistence).contains("appendonly is no"));
+        configure();
+        assertThat(check(uri).findings()).singleElement().asString().contains("unknown", ": appendfsync;");
         try (RedisLockBackend backend =
                 RedisLockBackend.builder(uri).namespace("locks").build()) {
             assertThat(backend.acquire(claim("of locker", LONG, LONG)).join()).isPresent();
@@ -178,7 +185,10 @@ class RedisHealthCheckTests extends AbstractRedisTests {
         RedisURI uri = RedisURI.builder(redis.uri)
                 .withAuthentication("narrow", "secret")
                 .build();
-        assertThat(check(uri).findings()).isEmpty();
+        assertThat(check(uri).findings())
+                .singleElement()
+                .asString()
+                .contains("unknown", "maxmemory-policy, appendonly, appendfsync");
         redis.commands().aclSetuser("narrow", AclSetuserArgs.Builder.on().removeCommand(CommandType.PUBLISH));
         assertThatThrownBy(() -> check(uri)).hasMessageContaining("+publish");
     }
