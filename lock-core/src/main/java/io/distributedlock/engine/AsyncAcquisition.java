@@ -3,7 +3,6 @@ package io.distributedlock.engine;
 import io.distributedlock.Lease;
 import io.distributedlock.LockException;
 import io.distributedlock.spi.support.Causes;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class AsyncAcquisition<L extends Lease> {
 
     private final ResolvedRequest wanted;
+    private final Acquirer.Held held;
     private final Function<ActiveLease, L> handleOf;
     private final Acquirer acquirer;
     private final Listeners listeners;
@@ -22,11 +22,13 @@ final class AsyncAcquisition<L extends Lease> {
 
     AsyncAcquisition(
             ResolvedRequest wanted,
+            Acquirer.Held held,
             Function<ActiveLease, L> handleOf,
             Acquirer acquirer,
             Listeners listeners,
             EngineClock clock) {
         this.wanted = wanted;
+        this.held = held;
         this.handleOf = handleOf;
         this.acquirer = acquirer;
         this.listeners = listeners;
@@ -56,7 +58,7 @@ final class AsyncAcquisition<L extends Lease> {
         }
         Waiter waiter;
         try {
-            waiter = acquirer.enter(request, List.of(), since);
+            waiter = acquirer.enter(request, held, since);
         } catch (Throwable e) {
             acquirer.leave(request, 1);
             throw e;

@@ -2,6 +2,7 @@ package io.distributedlock.engine;
 
 import io.distributedlock.LockMode;
 import io.distributedlock.LockRequest;
+import io.distributedlock.internal.lease.CallOptions;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -30,7 +31,8 @@ final class ConcurrentReentry {
     void entered(LeaseHandle inherited, LeaseHandle handle) {
         LockRequest held = inherited.lease().request().asked();
         // An election runs all work of a leader in one call, on any number of threads.
-        if (held.mode() != LockMode.EXCLUSIVE || held.name().startsWith("leader:")) {
+        if (held.mode() != LockMode.EXCLUSIVE
+                || inherited.lease().request().info().thread().endsWith(CallOptions.ELECTION.label())) {
             return;
         }
         Thread thread = Thread.currentThread();

@@ -5,32 +5,20 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The diagnostics of one engine. */
-record Diagnostics(Outages outages, JobsAndElections jobs, Watchdog watchdog, EngineClock clock)
-        implements EngineDiagnostics {
-
-    @Override
-    public void addJobOrElection(String template) {
-        jobs.add(template);
-    }
-
-    @Override
-    public boolean isJobOrElection(@Nullable String template) {
-        return jobs.contains(template);
-    }
+record Diagnostics(Outages outages, Watchdog watchdog, EngineClock clock) implements EngineDiagnostics {
 
     @Override
     public void ranWithoutLock(String name) {
-        outages.ranWithoutLock(name);
+        outages.log().ranWithoutLock(name);
     }
 
     @Override
     public Duration longestHold() {
         ClockReading now = clock.now();
         return watchdog.all().stream()
-                .filter(lease -> !jobs.contains(lease.request().asked().template()))
+                .filter(lease -> !lease.request().isJobOrElection())
                 .map(lease -> lease.heldFor(now))
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);

@@ -85,6 +85,16 @@ final class Failures {
         return failure == null ? "no reply" : reasons.apply(failure);
     }
 
+    LockBackendException inOutage(String name, Outage outage, long now) {
+        Throwable cause = outage.cause();
+        return new LockBackendException(
+                name,
+                "Could not acquire lock '%s' in %s: it has been failing for %s: %s"
+                        .formatted(name, backend, Durations.approximately(outage.duration(now)), reason(cause)),
+                cause,
+                outage.isUnavailable());
+    }
+
     LockBackendException refusedInOutage(
             String name, Duration duration, int limit, @Nullable Throwable cause, boolean isOutage) {
         return new LockBackendException(

@@ -4,68 +4,61 @@ import io.distributedlock.internal.Durations;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The time from a failed claim to the next successful one, on one shard. All times are those of the monotonic clock. */
+/** A suspected outage of one shard, which a failed probe confirms. All times are those of the monotonic clock. */
 final class Outage {
 
-    /** After this time without a failure, nothing is known about the store: it may have recovered unnoticed. */
-    private static final long STALE_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final Duration LOG_INTERVAL = Duration.ofSeconds(30);
 
-    /** Clients sometimes report a rejected login as a broken connection, so a rejection also decides about its retries. */
-    private static final long REJECTION_NANOS = Duration.ofSeconds(5).toNanos();
-
-    /** A burst of calls right after a recovery is not refused before the first of them can have succeeded. */
-    private static final long PROBE_NANOS = Duration.ofMillis(250).toNanos();
+    /** Completes with {@code true} when a probe has failed, and with {@code false} if the store replies first. */
+    final CompletableFuture<Boolean> verdict = new CompletableFuture<>();
 
     private final long since;
     private final Set<Waiter> waiting = new LinkedHashSet<>();
-    private long failingSince;
-    private long lastFailure;
-    private @Nullable Long lastRejection;
-    private @Nullable Throwable cause;
+    private volatile @Nullable Probe failed;
+    private volatile boolean ended;
     private long failedCalls;
     private long unlockedCalls;
     private long failedReleases;
     private @Nullable Long lastLogged;
-    private long callsLogged;
 
-    /** @param since when the request that has failed now was sent */
-    Outage(long since, long now) {
+    Outage(long since) {
         this.since = since;
-        this.failingSince = now;
-        this.lastFailure = now;
     }
 
-    /** @param failure {@code null} if the store did not reply */
-    synchronized void failed(@Nullable Throwable failure, boolean isRejection, long now) {
-        if (isStale(now)) {
-            failingSince = now;
-        }
-        lastFailure = now;
-        if (isRejection || (failure != null && !isRejection(now))) {
-            cause = failure;
-        }
-        if (isRejection) {
-            lastRejection = now;
-        }
+    void confirm(Probe probe) {
+        failed = probe;
+        verdict.complete(true);
     }
 
-    synchronized long lastFailure() {
-        return lastFailure;
+    /** @return whether this call ended it */
+    synchronized boolean end() {
+        boolean first = !ended;
+        ended = true;
+        return first;
     }
 
-    synchronized boolean isStale(long now) {
-        return now - lastFailure > STALE_NANOS;
+    boolean hasEnded() {
+        return ended;
     }
 
-    /** Whether the store is reachable, and rejects requests. */
-    synchronized boolean isRejection(long now) {
-        return lastRejection != null && now - lastRejection < REJECTION_NANOS;
+    boolean isConfirmed() {
+        return failed != null && !ended;
     }
 
-    synchronized @Nullable Throwable cause() {
-        return cause;
+    /** Whether the store is down, as opposed to rejecting requests. */
+    boolean isUnavailable() {
+        Probe probe = failed;
+        return probe != null && !probe.isRejected();
+    }
+
+    /** {@code null} if the store did not reply. */
+    @Nullable
+    Throwable cause() {
+        Probe probe = failed;
+        return probe == null ? null : probe.failure();
     }
 
     Duration duration(long now) {
@@ -74,19 +67,19 @@ final class Outage {
 
     /** Whether a caller may wait: because the outage is shorter than its wait time, or as one of the few that still do. */
     synchronized boolean admits(Waiter waiter, int limit, long now) {
-        long waitNanos = Math.max(waiter.request().askedWaitTime().toNanos(), StartupCheck.REPLY_TIME.toNanos());
-        if (isStale(now) || now - failingSince <= waitNanos || waiting.contains(waiter)) {
+        if (duration(now).compareTo(waiter.request().askedWaitTime()) <= 0 || waiting.contains(waiter)) {
             return true;
         }
         waiting.removeIf(Waiter::isSettled);
-        if (waiting.size() < limit) {
-            return waiting.add(waiter);
-        }
-        return waiting.stream().allMatch(probe -> now - probe.since() < PROBE_NANOS);
+        return waiting.size() < limit && waiting.add(waiter);
     }
 
-    synchronized void countFailedCall() {
+    /** @return whether the caller has to log the outage */
+    synchronized boolean countFailedCall(long now) {
         failedCalls++;
+        boolean due = lastLogged == null || now - lastLogged >= LOG_INTERVAL.toNanos();
+        lastLogged = due ? Long.valueOf(now) : lastLogged;
+        return due;
     }
 
     synchronized void countUnlockedCall() {
@@ -99,26 +92,6 @@ final class Outage {
 
     synchronized boolean isLogged() {
         return lastLogged != null;
-    }
-
-    /** @return whether the caller has to log the start */
-    synchronized boolean startLog(long now) {
-        boolean first = lastLogged == null;
-        if (first) {
-            lastLogged = now;
-            callsLogged = failedCalls;
-        }
-        return first;
-    }
-
-    /** @return whether the caller has to log the counts */
-    synchronized boolean continueLog(Duration interval, long now) {
-        boolean due = lastLogged != null && now - lastLogged >= interval.toNanos() && failedCalls > callsLogged;
-        if (due) {
-            lastLogged = now;
-            callsLogged = failedCalls;
-        }
-        return due;
     }
 
     /** Describes the duration and the effects, for log messages. */

@@ -4,35 +4,10 @@ import io.distributedlock.LockBackendException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the callers that wait during an outage, so that they cannot occupy all threads of the application. The few that
- * still wait detect the recovery. Jobs, elections and callers that hold a lock are exempt.
+ * Decides who waits during an outage. Calls with another way to go on do not. Of the others only a few do, so that they cannot occupy all
+ * threads of the application; jobs, elections and callers that hold a lock are exempt from that limit.
  */
-final class OutageLimit {
-
-    private final int limit;
-    private final Outages outages;
-    private final LocalQueues queues;
-    private final JobsAndElections exempt;
-    private final StartupCheck startup;
-    private final Failures failures;
-    private final EngineClock clock;
-
-    OutageLimit(
-            int limit,
-            Outages outages,
-            LocalQueues queues,
-            JobsAndElections exempt,
-            StartupCheck startup,
-            Failures failures,
-            EngineClock clock) {
-        this.limit = limit;
-        this.outages = outages;
-        this.queues = queues;
-        this.exempt = exempt;
-        this.startup = startup;
-        this.failures = failures;
-        this.clock = clock;
-    }
+record OutageLimit(int limit, Outages outages, LocalQueues queues, Failures failures, EngineClock clock) {
 
     /** Fails a caller that has not entered a queue yet, if it may not wait. */
     boolean refuses(Waiter waiter) {
@@ -44,7 +19,7 @@ final class OutageLimit {
         return refusal != null;
     }
 
-    /** Fails the surplus callers that have been waiting since the outage was shorter. */
+    /** Fails the callers that may no longer wait. */
     void enforce() {
         for (Waiter waiter : queues.waiters()) {
             LockBackendException refusal = refusalOf(waiter);
@@ -55,22 +30,20 @@ final class OutageLimit {
     }
 
     private @Nullable LockBackendException refusalOf(Waiter waiter) {
-        Outage outage = outages.of(waiter.name());
-        if (outage == null || isExempt(waiter)) {
-            return null;
+        Outage outage = outages.confirmed(waiter.name());
+        if (outage == null || !queues.admits(waiter)) {
+            return null; // a shutdown has its own exception, which must not be mistaken for an outage
         }
         long now = clock.nanos();
-        return outage.admits(waiter, limit, now)
+        boolean skips = waiter.request().skipsOutage();
+        // Such a call must not go on beside a holder that this instance knows of.
+        boolean isBehindHolder = skips && queues.isHeldHere(waiter.name());
+        boolean isOutage = outage.isUnavailable() && !isBehindHolder;
+        if (skips && isOutage) {
+            return failures.inOutage(waiter.name(), outage, now);
+        }
+        return waiter.holdsALock() || waiter.request().isJobOrElection() || outage.admits(waiter, limit, now)
                 ? null
-                : failures.refusedInOutage(
-                        waiter.name(), outage.duration(now), limit, outage.cause(), !outage.isRejection(now));
-    }
-
-    /** A shutdown has its own exception, which must not be mistaken for an outage. */
-    private boolean isExempt(Waiter waiter) {
-        return waiter.holdsALock()
-                || exempt.contains(waiter.request().asked().template())
-                || startup.isRunning()
-                || !queues.admits(waiter);
+                : failures.refusedInOutage(waiter.name(), outage.duration(now), limit, outage.cause(), isOutage);
     }
 }

@@ -1,200 +1,164 @@
 package io.distributedlock.engine;
 
-import io.distributedlock.LockBackendException;
-import io.distributedlock.internal.Durations;
 import io.distributedlock.spi.LockBackend;
 import io.distributedlock.spi.support.Alarms;
-import io.distributedlock.spi.support.Causes;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/**
- * Tracks and logs the outages of the store (ADR 0041). Only claims count: a store that is full or read-only may still
- * renew or inspect locks.
- */
+/** Finds out whether the store is down (ADR 0041). A failed or silent call is only a suspicion, which starts {@link Probe}s. */
 final class Outages {
 
-    private static final Logger log = LoggerFactory.getLogger("io.distributedlock");
+    /** A tick that is this late shows a pause of the JVM. */
+    private static final Duration PAUSE = Duration.ofMillis(500);
 
-    private static final String WHOLE_STORE = "";
-    private static final Duration TICK = Duration.ofMillis(250);
-    private static final Duration LOG_INTERVAL = Duration.ofSeconds(30);
+    /** How long a reply clears the store, so that a lock that always fails causes few probes. */
+    private static final Duration CLEARED = Duration.ofSeconds(1);
 
-    /** Failures between successes are not logged as outages. Every call retries for longer than this. */
-    private static final Duration SHORTEST_LOGGED = Duration.ofSeconds(2);
+    private static final int MAX_NAMES_TRIED = 10_000;
 
     private final Map<String, Outage> byShard = new ConcurrentHashMap<>();
-    private final AtomicBoolean ticking = new AtomicBoolean();
     private final LockBackend backend;
-    private final Failures failures;
+    private final StartupCheck startup;
+    private final OutageLog log;
     private final Alarms alarms;
     private final EngineClock clock;
     private final Runnable onTick;
-    private volatile long lastRecovery;
+    private final String probedLock;
 
-    /** @param onTick runs periodically while claims fail */
-    Outages(LockBackend backend, Failures failures, Alarms alarms, EngineClock clock, Runnable onTick) {
+    /** @param onTick runs periodically during an outage */
+    Outages(
+            LockBackend backend,
+            StartupCheck startup,
+            Failures failures,
+            Alarms alarms,
+            EngineClock clock,
+            Runnable onTick) {
         this.backend = backend;
-        this.failures = failures;
+        this.startup = startup;
+        this.log = new OutageLog(backend, this, failures, clock);
         this.alarms = alarms;
         this.clock = clock;
         this.onTick = onTick;
-        this.lastRecovery = clock.nanos();
+        this.probedLock = "outage-probe:" + clock.environment().newId() + ":";
     }
 
-    /** Returns the outage of a lock's shard, if any. */
+    OutageLog log() {
+        return log;
+    }
+
+    String shardOf(String name) {
+        return Objects.requireNonNullElse(backend.shardOf(name), ""); // null in a mock
+    }
+
+    /** Returns the suspected or confirmed outage of a lock's shard, if any. */
     @Nullable
-    Outage of(String name) {
-        return byShard.isEmpty() ? null : byShard.get(shardOf(name));
+    Outage suspected(String name) {
+        Outage outage = byShard.isEmpty() ? null : byShard.get(shardOf(name));
+        return outage == null || outage.hasEnded() ? null : outage;
     }
 
-    private String shardOf(String name) {
-        return Objects.requireNonNullElse(backend.shardOf(name), WHOLE_STORE); // null in a mock
-    }
-
-    /** Called when the store has granted a claim, or reported that others hold the lock. */
-    void succeeded(String name) {
-        if (!byShard.isEmpty()) {
-            recovered(name, clock.nanos());
-        }
+    @Nullable
+    Outage confirmed(String name) {
+        Outage outage = suspected(name);
+        return outage != null && outage.isConfirmed() ? outage : null;
     }
 
     /**
-     * Called when a wait ends that a lookup explains. That can be seconds after the lookup, so the store may be failing again.
+     * Probes a lock's shard, unless that is under way or has just succeeded.
      *
-     * @param sent when the lookup was sent, on the monotonic clock
+     * @param sent when the request that failed or has no reply was sent, on the monotonic clock
+     * @return whether the shard is failing
      */
-    void lookupSucceeded(String name, long sent) {
-        Outage outage = of(name);
-        if (outage != null && sent - outage.lastFailure() >= 0) {
-            recovered(name, sent);
-        }
-    }
-
-    private void recovered(String name, long at) {
-        end(shardOf(name), at);
-        end(WHOLE_STORE, at);
-    }
-
-    private void end(String shard, long at) {
-        Outage ended = byShard.remove(shard);
-        if (ended != null) {
-            lastRecovery = at;
-            if (ended.isLogged()) {
-                log.info("{} has recovered {}", describe(shard), ended.summary(at));
-            }
-        }
-    }
-
-    /**
-     * Called when an attempt of a claim has failed.
-     *
-     * @param failure {@code null} if the store did not reply
-     * @param sent when the attempt began, on the monotonic clock
-     */
-    void failed(String name, @Nullable Throwable failure, long sent) {
-        if (sent - lastRecovery < 0) {
-            return; // a request from the previous outage
+    CompletableFuture<Boolean> suspect(String name, long sent) {
+        if (startup.isRunning() || startup.isStopped()) {
+            return CompletableFuture.completedFuture(false);
         }
         long now = clock.nanos();
-        long silent = Math.min(now - sent, StartupCheck.REPLY_TIME.toNanos());
-        Throwable cause = failure == null ? null : Causes.unwrap(failure);
-        byShard.computeIfAbsent(shardOf(name), shard -> new Outage(now - silent, now))
-                .failed(cause, cause != null && !backend.isOutage(cause), now);
-        tickLater();
+        String shard = shardOf(name);
+        Outage begun = new Outage(now - Math.min(now - sent, StartupCheck.REPLY_TIME.toNanos()));
+        Outage known = byShard.putIfAbsent(shard, begun);
+        if (known == null) {
+            after(Duration.ZERO, () -> probe(name, shard, begun));
+        }
+        return known != null && known.hasEnded()
+                ? CompletableFuture.completedFuture(false)
+                : (known == null ? begun : known).verdict;
     }
 
-    private void tickLater() {
-        if (ticking.compareAndSet(false, true)) {
-            try {
-                alarms.set(TICK.toNanos(), this::tick);
-            } catch (RejectedExecutionException shutDown) {
-                // The shutdown also ends all waits.
-            }
+    /** Any grant proves as much as a probe. */
+    void granted(String name) {
+        Outage outage = suspected(name);
+        if (outage != null) {
+            end(shardOf(name), outage);
         }
     }
 
-    private void tick() {
-        ticking.set(false);
-        long now = clock.nanos();
-        byShard.values().removeIf(outage -> outage.isStale(now) && !outage.isLogged());
-        if (byShard.values().stream().anyMatch(outage -> !outage.isStale(now))) {
-            tickLater();
+    private void probe(String name, String shard, Outage outage) {
+        if (!outage.hasEnded()) {
+            String holder = clock.environment().newId().toString();
+            tick(
+                    new Probe(backend, lockIn(shard, name), holder, () -> end(shard, outage)),
+                    name,
+                    shard,
+                    outage,
+                    clock.now());
+        }
+    }
+
+    private String lockIn(String shard, String suspect) {
+        return IntStream.range(0, MAX_NAMES_TRIED)
+                .mapToObj(number -> probedLock + number)
+                .filter(name -> shard.isEmpty() || shardOf(name).equals(shard))
+                .findFirst()
+                .orElse(suspect);
+    }
+
+    /** @param last the time of the previous tick */
+    private void tick(Probe probe, String name, String shard, Outage outage, ClockReading last) {
+        ClockReading now = clock.now();
+        if (startup.isStopped() || startup.isRunning()) {
+            byShard.remove(shard, outage); // the connections were closed
+            outage.verdict.complete(false);
+            return;
+        }
+        boolean provesNothing = outage.hasEnded()
+                || now.nanosSince(last) > Probe.TICK.plus(PAUSE).toNanos();
+        if (!provesNothing && probe.tick()) {
+            after(Probe.TICK, () -> tick(probe, name, shard, outage, now));
+        } else {
+            probe.end();
+            if (!provesNothing) {
+                outage.confirm(probe);
+            }
+            probe(name, shard, outage);
+        }
+        if (outage.isConfirmed()) {
+            if (probe.isRejected()) {
+                outage.confirm(probe); // no method may run without its lock until this probe has timed out
+            }
             onTick.run();
         }
     }
 
-    /**
-     * Creates the exception for a caller whose time has elapsed.
-     *
-     * @param failure the last failure of its claim; {@code null} if the store did not reply
-     */
-    LockBackendException timedOut(Waiter waiter, @Nullable Throwable failure) {
-        String name = waiter.name();
-        long now = clock.nanos();
-        if (failure == null) {
-            failed(name, null, waiter.since());
-        }
-        Outage outage = of(name);
-        boolean isOutage = (outage == null || !outage.isRejection(now))
-                && (failure == null || backend.isOutage(Causes.unwrap(failure)));
-        return failure == null
-                ? failures.notAnswered(name, "acquire", waiter.waited(now), isOutage)
-                : failures.failed(name, "acquire", failure, isOutage);
-    }
-
-    /** Called when a call ends with a {@link LockBackendException}. */
-    void callFailed(String name) {
-        Outage outage = of(name);
-        if (outage == null) {
-            return;
-        }
-        outage.countFailedCall();
-        long now = clock.nanos();
-        if (outage.duration(now).compareTo(SHORTEST_LOGGED) >= 0 && outage.startLog(now)) {
-            log.warn(
-                    "{} has been failing for {}; calls get no locks until it recovers: {}",
-                    describe(shardOf(name)),
-                    Durations.approximately(outage.duration(now)),
-                    failures.reason(outage.cause()));
-        } else if (outage.continueLog(LOG_INTERVAL, now)) {
-            log.warn(
-                    "{} is still failing {}. Last cause: {}",
-                    describe(shardOf(name)),
-                    outage.summary(now),
-                    failures.reason(outage.cause()));
+    private void end(String shard, Outage outage) {
+        if (outage.end()) {
+            log.recovered(shard, outage);
+            outage.verdict.complete(false);
+            after(CLEARED, () -> byShard.remove(shard, outage));
         }
     }
 
-    /** Called when a method runs without its lock because of an outage. Logs that, unless the outage's lines count it. */
-    void ranWithoutLock(String name) {
-        Outage outage = of(name);
-        if (outage != null) {
-            outage.countUnlockedCall();
+    private void after(Duration delay, Runnable task) {
+        try {
+            alarms.set(delay.toNanos(), task);
+        } catch (RejectedExecutionException shutDown) {
+            // The shutdown also ends all waits.
         }
-        if (outage == null || !outage.isLogged()) {
-            log.warn("A method runs without lock '{}', because {} was unavailable", name, backend.description());
-        }
-    }
-
-    /** @return whether the lines of an outage count this failed release, so that it needs no line of its own */
-    boolean countsFailedRelease(String name) {
-        Outage outage = of(name);
-        if (outage == null || !outage.isLogged()) {
-            return false;
-        }
-        outage.countFailedRelease();
-        return true;
-    }
-
-    private String describe(String shard) {
-        return shard.isEmpty() ? backend.description() : "%s (%s)".formatted(backend.description(), shard);
     }
 }

@@ -27,11 +27,6 @@ final class PendingClaim {
         return claim.holder();
     }
 
-    /** When the first of its callers arrived, on the monotonic clock. */
-    long sinceNanos() {
-        return since.nanos();
-    }
-
     /** How many callers had entered its queue when it was made. */
     long arrivals() {
         return arrivals;

@@ -2,6 +2,7 @@ package io.distributedlock.engine;
 
 import io.distributedlock.LockInfo;
 import io.distributedlock.internal.Durations;
+import io.distributedlock.internal.lease.CallOptions;
 import io.distributedlock.spi.LockBackend;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Warns once for each grant when callers time out behind a holder that has had its lock for a long time. */
+/** Warns once for each grant when callers time out behind a holder that has had its lock for a long time. Jobs and leaders do that by design. */
 final class StuckHolders {
 
     private static final Logger log = LoggerFactory.getLogger("io.distributedlock");
@@ -36,18 +37,18 @@ final class StuckHolders {
 
     private final Map<String, Seen> locks = new LinkedHashMap<>(16, 0.75f, true);
     private final LockBackend backend;
-    private final JobsAndElections exempt;
+
     private final EngineClock clock;
 
-    StuckHolders(LockBackend backend, JobsAndElections exempt, EngineClock clock) {
+    StuckHolders(LockBackend backend, EngineClock clock) {
         this.backend = backend;
-        this.exempt = exempt;
+
         this.clock = clock;
     }
 
     /** @param lock {@code null} if the holder was not looked up, as for a caller that does not wait */
     void refused(ResolvedRequest request, @Nullable LockInfo lock) {
-        if (exempt.contains(request.asked().template())) {
+        if (request.isJobOrElection()) {
             return;
         }
         if (lock != null) {
@@ -90,6 +91,8 @@ final class StuckHolders {
 
     private void check(ResolvedRequest request, LockInfo lock) {
         LockInfo.Holder oldest = lock.holders().stream()
+                .filter(holder -> holder.info() == null
+                        || !CallOptions.isJobOrElection(holder.info().thread()))
                 .min(Comparator.comparingLong(LockInfo.Holder::fencingToken))
                 .orElse(null);
         Duration held = oldest == null ? null : startWarning(request, oldest);

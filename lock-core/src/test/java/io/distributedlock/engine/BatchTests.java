@@ -232,11 +232,11 @@ class BatchTests {
     }
 
     @Test
-    void timeOutOnceTheStoreHasBeenSilentForTheReplyTimeout() {
+    void timeOutOnceTheStoreHasBeenSilentForTheReplyTimeoutAndAProbe() {
         hold("earlier");
         var calls = callsWithoutWaitTime(LockEngine.builder(one).build(time.threads(), time.clock()), 2);
 
-        time.pass(ofSeconds(3).plusMillis(100));
+        time.pass(ofSeconds(6).plusMillis(200));
 
         assertThat(calls)
                 .allSatisfy(call -> assertThat(call)

@@ -90,6 +90,9 @@ class CallEndTests extends EngineFixture {
         assertThat(outcomes.open)
                 .as("requests without an outcome for listeners")
                 .isZero();
+        // Probes repeat until the store recovers.
+        backend.line = Line.UP;
+        backend.onAcquire = claim -> {};
     }
 
     // --- granted
@@ -285,9 +288,11 @@ class CallEndTests extends EngineFixture {
         backend.line = Line.DOWN;
         Call call = new Call(api, WAIT_TIME);
         backend.onAcquire = claim -> {
-            backend.line = Line.UP;
-            call.abort();
-            backend.line = Line.REPLIES_LOST;
+            if (NAMES.contains(claim.name())) { // not a probe
+                backend.line = Line.UP;
+                call.abort();
+                backend.line = Line.REPLIES_LOST;
+            }
         };
 
         time.pass(ofSeconds(1));

@@ -9,7 +9,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.distributedlock.Lease;
 import io.distributedlock.LockBackendException;
 import io.distributedlock.engine.SwitchableBackend.Line;
+import io.distributedlock.spi.LockClaim;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -23,9 +25,11 @@ class FailingStoreTests extends EngineFixture {
         backend.line = Line.UP;
         time.pass(ofSeconds(1));
         assertThat(acquiring).isCompleted();
-        assertThat(backend.acquires).hasSizeGreaterThan(1);
-        assertThat(backend.acquires.stream().map(claim -> claim.holder()).distinct())
-                .hasSize(1);
+        List<String> holders = backend.acquires.stream()
+                .filter(claim -> claim.name().equals(order.name()))
+                .map(LockClaim::holder)
+                .toList();
+        assertThat(holders).hasSizeGreaterThan(1).containsOnly(holders.get(0));
         acquiring.join().close();
     }
 
@@ -93,7 +97,8 @@ class FailingStoreTests extends EngineFixture {
     void unresponsiveStoreDoesNotCountAsATakenLock() {
         backend.line = Line.UNRESPONSIVE;
         CompletableFuture<Lease> acquiring = engine.acquireAsync(order.waitTime(ofSeconds(2)));
-        time.pass(ofSeconds(3));
+
+        time.pass(ofSeconds(5)); // the wait time, and a probe
         assertThatThrownBy(acquiring::join).hasCauseInstanceOf(LockBackendException.class);
         backend.line = Line.UP;
     }

@@ -30,14 +30,15 @@ class NoWaitTests extends EngineFixture {
     }
 
     @Test
-    void callerThatDoesNotWaitFailsAfterThreeSecondsWithoutAReply() {
+    void callerThatDoesNotWaitFailsAfterASecondWithoutAReplyAndAProbe() {
         backend.line = Line.UNRESPONSIVE;
         CompletableFuture<Lease> acquiring = engine.acquireAsync(order.waitTime(ZERO));
-        time.pass(ofSeconds(3));
+
+        time.pass(ofSeconds(4));
         assertThatThrownBy(acquiring::join)
                 .hasCauseInstanceOf(LockBackendException.class)
                 .hasMessageContaining("Test store at nowhere:1")
-                .hasMessageContaining("no reply within 3s");
+                .hasMessageContaining("no reply within 4s");
         backend.line = Line.UP;
     }
 }

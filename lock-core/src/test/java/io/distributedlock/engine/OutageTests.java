@@ -11,6 +11,7 @@ import io.distributedlock.LeaseGroup;
 import io.distributedlock.LockBackendException;
 import io.distributedlock.LockRequest;
 import io.distributedlock.engine.SwitchableBackend.Line;
+import io.distributedlock.internal.lease.CallOptions;
 import io.distributedlock.internal.lease.EngineDiagnostics;
 import io.distributedlock.internal.lease.EngineWiring;
 import io.distributedlock.spi.support.Causes;
@@ -119,7 +120,7 @@ class OutageTests extends EngineFixture {
 
     @Test
     void jobsAndCallsThatHoldALockKeepWaiting() {
-        diagnostics.addJobOrElection("report");
+
         try (Lease outer = engine.acquire(order.leaseTime(ofMinutes(5)))) {
             traffic(Line.DOWN, 12);
             refusal();
@@ -129,8 +130,11 @@ class OutageTests extends EngineFixture {
             nested.thenAccept(LeaseGroup::close);
 
             assertThat(nested).isNotDone();
-            assertThat(call(LockRequest.of("report").template("report").waitTime(ZERO)))
-                    .isNotDone();
+            LockRequest report = LockRequest.of("report").template("report").waitTime(ZERO);
+            assertThat(CallOptions.JOB.applyTo(() -> call(report))).isNotDone();
+            assertThat(failureOf(call(report.shared())))
+                    .as("another call for the job's lock")
+                    .hasMessageContaining("max-waiting-calls-in-outage");
             traffic(Line.UP, 1);
             assertThat(nested).isCompleted();
         }
@@ -228,11 +232,12 @@ class OutageTests extends EngineFixture {
     }
 
     @Test
-    void burstAfterAnUnnoticedRecoveryIsNotRefused() {
+    void burstAfterARecoveryWithoutCallsIsNotRefused() {
         traffic(Line.DOWN, 12);
         time.pass(ofSeconds(6));
         calls.clear();
         backend.line = Line.UP;
+        time.pass(Probe.TICK);
         backend.delay(time, ofMillis(20));
 
         IntStream.range(0, 100).forEach(i -> call());
@@ -244,6 +249,8 @@ class OutageTests extends EngineFixture {
     @Test
     void failureLongAgoDoesNotMakeTheNextOutageLong() {
         traffic(Line.DOWN, 1);
+        time.pass(ofSeconds(10));
+        backend.line = Line.UP;
         time.pass(ofMinutes(1));
         calls.clear();
 

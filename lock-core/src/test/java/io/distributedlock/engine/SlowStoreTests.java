@@ -64,11 +64,11 @@ class SlowStoreTests extends EngineFixture {
     }
 
     @Test
-    void unresponsiveStoreTimesOutAfterThreeSeconds() {
+    void unresponsiveStoreTimesOutAfterASecondOfSilenceAndAProbe() {
         backend.line = Line.UNRESPONSIVE;
         CompletableFuture<Lease> acquiring = engine.acquireAsync(order.waitTime(ofMillis(50)));
 
-        time.pass(ofMillis(2_999));
+        time.pass(ofMillis(4_024));
         assertThat(acquiring).isNotDone();
         time.pass(ofMillis(1));
 

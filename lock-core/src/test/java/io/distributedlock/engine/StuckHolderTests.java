@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.distributedlock.Lease;
 import io.distributedlock.LockInfo;
 import io.distributedlock.LockRequest;
+import io.distributedlock.internal.lease.CallOptions;
 import io.distributedlock.internal.lease.EngineDiagnostics;
 import io.distributedlock.internal.lease.EngineWiring;
 import java.time.Instant;
@@ -41,6 +42,10 @@ class StuckHolderTests extends EngineFixture {
                                 holder.info()))
                         .toList(),
                 lock.waiters()));
+    }
+
+    private Lease holdAsJob(LockEngine holder) {
+        return CallOptions.JOB.applyTo(() -> hold(holder));
     }
 
     private Lease hold(LockEngine holder) {
@@ -109,13 +114,28 @@ class StuckHolderTests extends EngineFixture {
 
     @Test
     void jobsAndLeadersRaiseNoAlarm() {
-        diagnostics.addJobOrElection("stock:#{#id}");
-        try (Lease job = engine.acquire(stock)) {
+        try (Lease job = holdAsJob(engine)) {
             callersTimeOutFor(300, stock);
 
             assertThat(log.lines()).isEmpty();
             assertThat(diagnostics.longestHold()).isZero();
         }
+    }
+
+    @Test
+    void jobOfAnotherInstanceRaisesNoAlarm() {
+        try (Lease job = holdAsJob(other)) {
+            callersTimeOutFor(300, stock);
+
+            assertThat(log.lines()).isEmpty();
+        }
+    }
+
+    @Test
+    void otherHolderOfAJobsLockIsReported() {
+        holdAsJob(engine).close();
+
+        assertOneWarning(engine, stock);
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,7 @@ final class SwitchableBackend implements LockBackend {
     volatile UnaryOperator<CompletableFuture<List<Renewal>>> renewing = UnaryOperator.identity();
     volatile boolean ranges = true;
     volatile Consumer<LockClaim> onAcquire = claim -> {};
+    volatile Predicate<String> isQueued = name -> false;
     private volatile Executor delayed = Runnable::run;
     final List<String> requests = new ArrayList<>();
     final List<LockClaim> acquires = new ArrayList<>();
@@ -78,6 +80,11 @@ final class SwitchableBackend implements LockBackend {
     @Override
     public boolean isOutage(Throwable failure) {
         return failure instanceof IllegalStateException;
+    }
+
+    @Override
+    public boolean isQueued(String name) {
+        return isQueued.test(name);
     }
 
     @Override

@@ -4,6 +4,7 @@ import static io.distributedlock.simulation.Scheduler.MILLIS;
 import static io.distributedlock.simulation.Scheduler.SECONDS;
 
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.util.function.Supplier;
 
 /** The network between one host and the store. It loses and delays messages, and so reorders them. */
@@ -45,7 +46,7 @@ final class Link {
                 });
             }
             host.park(dice.nextLong(100 * MILLIS));
-            throw new IOException("no reply");
+            throw new SocketTimeoutException("no reply");
         }
         host.park(there);
         ensureRunning();
@@ -54,7 +55,7 @@ final class Link {
         host.park(back == LOST ? dice.nextLong(100 * MILLIS) : back);
         ensureRunning();
         if (back == LOST) {
-            throw new IOException("no reply");
+            throw new SocketTimeoutException("no reply");
         }
         return reply;
     }

@@ -4,7 +4,6 @@ import static io.distributedlock.simulation.Scheduler.MILLIS;
 import static io.distributedlock.simulation.Scheduler.SECONDS;
 
 import io.distributedlock.Lease;
-import io.distributedlock.LockInfo;
 import io.distributedlock.LockRequest;
 import io.distributedlock.engine.LockEngineBuilder;
 import io.distributedlock.engine.SimulatedEngine;
@@ -50,10 +49,9 @@ final class Overload extends ForwardingLockBackend {
     private long lastGrant = -SHORT_OUTAGE;
     private long lastRecovery;
 
-    /** A lookup that succeeds during the outage may end it for the engine. */
-    private long lastLookup = NEVER;
+    /** When the previous call was made, by the wall clock. */
+    private long lastCallMillis;
 
-    private long outageBegan;
     private long failingSince = NEVER;
     private int intervalsOverTheLimit;
 
@@ -81,8 +79,7 @@ final class Overload extends ForwardingLockBackend {
         if (hasOutage) {
             simulation.scheduler.after(simulation.dice.nextLong(8 * SECONDS), () -> {
                 simulation.history.add("", "FAULT long outage at %s", host);
-                outageBegan = now();
-                failingSince = NEVER; // a lookup may have ended an earlier outage
+
                 host.link.partition(CALLS * CALL_INTERVAL);
                 host.after(0, () -> call(engine));
             });
@@ -110,7 +107,11 @@ final class Overload extends ForwardingLockBackend {
     }
 
     private void checkWaitingCalls() {
-        boolean isLong = failingSince != NEVER && now() - failingSince > SHORT_OUTAGE && lastLookup < outageBegan;
+        if (failingSince != NEVER && (host.wallMillis() - lastCallMillis) * MILLIS > CALL_INTERVAL + 50 * MILLIS) {
+            failingSince = now(); // a probe during which the host was paused proves nothing
+        }
+        lastCallMillis = host.wallMillis();
+        boolean isLong = failingSince != NEVER && now() - failingSince > SHORT_OUTAGE;
         long waiting = calls.stream()
                 .limit(Math.max(0, calls.size() - 2))
                 .filter(call -> !call.isDone())
@@ -175,16 +176,6 @@ final class Overload extends ForwardingLockBackend {
     public CompletableFuture<Boolean> release(LockClaim claim, Duration keep) {
         withdrawn.add(claim.holder());
         return super.release(claim, keep);
-    }
-
-    @Override
-    public CompletableFuture<LockInfo> inspect(String name) {
-        long sent = now();
-        return super.inspect(name).thenApply(lock -> {
-            lastLookup = now();
-            lastRecovery = Math.max(lastRecovery, sent); // earlier requests may belong to an outage that has ended
-            return lock;
-        });
     }
 
     private void recovered() {

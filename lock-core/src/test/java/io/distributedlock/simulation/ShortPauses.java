@@ -28,11 +28,15 @@ final class ShortPauses {
         }
         holds.add(hold);
         if (!hold.instance.host.isPaused() && simulation.dice.oneIn(simulation.scenario.aimOneIn())) {
-            long nanos = simulation.dice.nextLong(hold.leaseNanos() / 3);
-            simulation.history.add("", "FAULT short pause at %s, %d ms", hold.instance.host, nanos / MILLIS);
-            hold.instance.host.pause(nanos);
-            pauses.add(new Pause(now(), now() + nanos));
+            pause(hold.instance.host, simulation.dice.nextLong(hold.leaseNanos() / 3));
         }
+    }
+
+    /** Pauses a host after the other faults have ended. */
+    void pause(Host host, long nanos) {
+        simulation.history.add("", "FAULT short pause at %s, %d ms", host, nanos / MILLIS);
+        host.pause(nanos);
+        pauses.add(new Pause(now(), now() + nanos));
     }
 
     void check() {

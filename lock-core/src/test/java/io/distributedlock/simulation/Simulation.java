@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** One run: 20 s with faults, then calls that must all be served, then a check that nothing is left behind. */
+/** One run: 20 s with faults, then calls that must all be served, sometimes {@link OutageTrials}, then a check that nothing is left behind. */
 final class Simulation {
 
     /**
@@ -53,6 +53,9 @@ final class Simulation {
         simulation.start();
         simulation.serveAllCallers();
         simulation.checkLeader();
+        if (simulation.dice.oneIn(3)) {
+            new OutageTrials(simulation).run();
+        }
         simulation.checkNothingIsLeft();
         return simulation;
     }

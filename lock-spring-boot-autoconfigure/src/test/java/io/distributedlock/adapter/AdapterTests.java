@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.distributedlock.LockBackendException;
 import io.distributedlock.LockRequest;
 import io.distributedlock.engine.LockEngine;
+import io.distributedlock.internal.lease.EngineWiring;
 import io.distributedlock.memory.InMemoryLockBackend;
 import io.distributedlock.testkit.FaultyLockBackend;
 import io.distributedlock.testkit.FaultyLockBackend.Fault;
@@ -69,6 +70,16 @@ class AdapterTests {
         assertThat(provider.lock(job("report", "0s"))).isEmpty();
         lock.unlock();
         assertThat(provider.lock(job("report", "0s"))).isPresent();
+    }
+
+    @Test
+    void jobOfTheProviderIsNotReportedAsStuck() {
+        SimpleLock lock = provider.lock(job("report", "0s")).orElseThrow();
+
+        assertThat(EngineWiring.diagnosticsOf(locks).orElseThrow().longestHold())
+                .isZero();
+        assertThat(locks.inspect("report").holders().get(0).info().thread()).endsWith("(job)");
+        lock.unlock();
     }
 
     @Test

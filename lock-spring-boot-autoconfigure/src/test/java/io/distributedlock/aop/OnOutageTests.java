@@ -136,6 +136,22 @@ public class OnOutageTests {
     }
 
     @Test
+    void knownOutageCostsNoWaiting() {
+        withoutStore(application).withPropertyValues("lock.wait-time=1h").run(context -> {
+            Catalog catalog = context.getBean(Catalog.class);
+
+            List<CompletableFuture<String>> calls = concurrently(Stream.of(
+                    () -> catalog.refresh(7),
+                    () -> catalog.refresh(7),
+                    () -> catalog.refreshLater().join(),
+                    () -> catalog.refreshOnSubscription().block(),
+                    catalog::price));
+
+            calls.forEach(call -> assertThat(call).succeedsWithin(Duration.ofMinutes(1)));
+        });
+    }
+
+    @Test
     void contentionAShutdownAndFailuresOfTheMethodAreNoOutage() {
         application.run(context -> {
             Catalog catalog = context.getBean(Catalog.class);

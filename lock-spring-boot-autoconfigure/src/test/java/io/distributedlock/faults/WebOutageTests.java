@@ -5,8 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.read.ListAppender;
 import io.distributedlock.annotation.DistributedLock;
+import io.distributedlock.annotation.OnOutage;
 import io.distributedlock.testserver.PostgresServerExtension;
 import io.distributedlock.testserver.RedisServerExtension;
 import io.distributedlock.testserver.TcpProxy;
@@ -26,6 +28,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -68,6 +71,10 @@ class WebOutageTests {
         @GetMapping("/pay/{id}")
         @DistributedLock("order:#{#id}")
         public void pay(@PathVariable long id) {}
+
+        @GetMapping("/refresh")
+        @DistributedLock(name = "catalog", onOutage = OnOutage.RUN)
+        public void refresh() {}
 
         @GetMapping("/catalog")
         public void catalog() {}
@@ -118,6 +125,7 @@ class WebOutageTests {
             }
             LongSummaryStatistics liveness = new LongSummaryStatistics();
             LongSummaryStatistics catalog = new LongSummaryStatistics();
+            LongSummaryStatistics run = new LongSummaryStatistics();
             List<Integer> busy = new ArrayList<>();
             await().pollDelay(UNTIL_KNOWN)
                     .pollInterval(Duration.ofMillis(200))
@@ -126,6 +134,10 @@ class WebOutageTests {
                         busy.add(busyThreads.get());
                         liveness.accept(millisOf("/actuator/health/liveness"));
                         catalog.accept(millisOf("/catalog"));
+                        run.accept(millisOf("/refresh"));
+                        if (run.getCount() % 20 == 0) {
+                            get("/actuator/health");
+                        }
                         return System.nanoTime() - began > OUTAGE.toNanos();
                     });
             long paidBefore = paid.get();
@@ -139,14 +151,20 @@ class WebOutageTests {
             load.shutdownNow();
             root.detachAppender(log);
 
-            List<String> lines =
-                    log.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
+            List<String> lines = log.list.stream()
+                    .flatMap(event -> Stream.concat(
+                            Stream.of(event.getFormattedMessage()),
+                            Stream.ofNullable(event.getThrowableProxy())
+                                    .map(ThrowableProxyUtil::asString)
+                                    .flatMap(String::lines)))
+                    .toList();
             System.out.printf(
-                    "%s %s: liveness at most %d ms, unlocked endpoint %d ms, busy threads %d, %d log lines, first success after %d ms%n",
+                    "%s %s: liveness at most %d ms, unlocked endpoint %d ms, onOutage = RUN %d ms, busy threads %d, %d log lines, first success after %d ms%n",
                     backend,
                     fault,
                     liveness.getMax(),
                     catalog.getMax(),
+                    run.getMax(),
                     busy.stream().mapToInt(count -> count).max().orElseThrow(),
                     lines.size(),
                     recovery);

@@ -2,15 +2,9 @@ package io.distributedlock.internal.lease;
 
 import java.time.Duration;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** What an engine and its application tell each other about outages and long holds. */
 public interface EngineDiagnostics {
-
-    /** Exempts the locks of a scheduled job or an election from the limit during outages, and from reports of long holds. */
-    void addJobOrElection(String template);
-
-    boolean isJobOrElection(@Nullable String template);
 
     /** Reports that a method runs without this lock because of an outage. */
     void ranWithoutLock(String name);

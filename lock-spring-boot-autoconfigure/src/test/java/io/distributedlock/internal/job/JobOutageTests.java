@@ -6,9 +6,12 @@ import io.distributedlock.LockManager;
 import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.OnOutage;
 import io.distributedlock.aop.OnOutageTests;
-import io.distributedlock.internal.lease.EngineWiring;
+import io.distributedlock.internal.lease.CallOptions;
 import io.distributedlock.job.DueTime;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.scheduling.annotation.Scheduled;
 
 class JobOutageTests extends SpringJobFixture {
@@ -23,15 +26,49 @@ class JobOutageTests extends SpringJobFixture {
     }
 
     @Test
-    void jobWithRunRunsWithoutTheStoreAndIsExemptFromTheLimit() {
+    void jobWithRunRunsWithoutTheStore() {
         OnOutageTests.withoutStore(application(Cache.class)).run(context -> {
             scheduler.now = DUE;
             ManualScheduler.fire(context);
 
             assertThat(seen.all).containsExactly(DUE);
-            assertThat(EngineWiring.diagnosticsOf(context.getBean(LockManager.class)))
-                    .hasValueSatisfying(engine ->
-                            assertThat(engine.isJobOrElection("warm-up")).isTrue());
+        });
+    }
+
+    static class Catalog extends Recording {
+
+        @Autowired
+        LockManager locks;
+
+        @Scheduled(cron = "0 0 2 * * *", zone = "UTC")
+        @DistributedLock("catalog")
+        public void reload() {
+            threads.add(locks.held().get(0).thread());
+        }
+
+        @DistributedLock("catalog")
+        public void read() {
+            threads.add(locks.held().get(0).thread());
+        }
+
+        private final List<String> threads = new CopyOnWriteArrayList<>();
+
+        public List<String> threads() {
+            return threads;
+        }
+    }
+
+    /** The engine exempts the calls with this mark from the limit and from the report of stuck holders. */
+    @Test
+    void onlyTheCallsOfAJobAreMarkedAndNotOthersForItsLock() {
+        application(Catalog.class).run(context -> {
+            scheduler.now = DUE;
+            ManualScheduler.fire(context);
+            context.getBean(Catalog.class).read();
+
+            assertThat(context.getBean(Catalog.class).threads())
+                    .map(CallOptions::isJobOrElection)
+                    .containsExactly(true, false);
         });
     }
 }

@@ -1,0 +1,63 @@
+package io.distributedlock.engine;
+
+import io.distributedlock.internal.Durations;
+import io.distributedlock.spi.LockBackend;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs an outage in a few lines: when the first call fails, its counts every 30 s, and its end. */
+record OutageLog(LockBackend backend, Outages outages, Failures failures, EngineClock clock) {
+
+    private static final Logger log = LoggerFactory.getLogger("io.distributedlock");
+
+    /** Called when a call ends with a {@code LockBackendException}. */
+    void callFailed(String name) {
+        Outage outage = outages.confirmed(name);
+        boolean isFirst = outage != null && !outage.isLogged();
+        long now = clock.nanos();
+        if (outage == null || !outage.countFailedCall(now)) {
+            return;
+        }
+        String store = describe(outages.shardOf(name));
+        String reason = failures.reason(outage.cause());
+        if (isFirst) {
+            log.warn(
+                    "{} has been failing for {}; calls get no locks until it recovers: {}",
+                    store,
+                    Durations.approximately(outage.duration(now)),
+                    reason);
+        } else {
+            log.warn("{} is still failing {}. Last cause: {}", store, outage.summary(now), reason);
+        }
+    }
+
+    /** Called when a method runs without its lock. The outage counts it, unless it has just ended. */
+    void ranWithoutLock(String name) {
+        Outage outage = outages.confirmed(name);
+        if (outage != null && outage.isLogged()) {
+            outage.countUnlockedCall();
+        } else {
+            log.warn("A method runs without lock '{}', because {} was unavailable", name, backend.description());
+        }
+    }
+
+    /** @return whether the lines of an outage count this failed release, so that it needs no line of its own */
+    boolean countsFailedRelease(String name) {
+        Outage outage = outages.confirmed(name);
+        if (outage == null || !outage.isLogged()) {
+            return false;
+        }
+        outage.countFailedRelease();
+        return true;
+    }
+
+    void recovered(String shard, Outage outage) {
+        if (outage.isLogged()) {
+            log.info("{} has recovered {}", describe(shard), outage.summary(clock.nanos()));
+        }
+    }
+
+    private String describe(String shard) {
+        return shard.isEmpty() ? backend.description() : "%s (%s)".formatted(backend.description(), shard);
+    }
+}

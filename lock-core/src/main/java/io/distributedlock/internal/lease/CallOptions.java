@@ -1,0 +1,51 @@
+package io.distributedlock.internal.lease;
+
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the engine has to know about a call, beyond its requests. Passed in a thread-local, so that it also reaches an engine behind an
+ * application's own {@code LockManager}.
+ *
+ * @param label appended to the caller's thread name, where holders are listed; empty for an ordinary call
+ * @param skipsOutage whether the call has another way to go on during an outage, and so should not wait for its end
+ */
+public record CallOptions(String label, boolean skipsOutage) {
+
+    public static final CallOptions ORDINARY = new CallOptions("", false);
+    public static final CallOptions JOB = new CallOptions(" (job)", false);
+    public static final CallOptions ELECTION = new CallOptions(" (election)", false);
+
+    private static final ThreadLocal<@Nullable CallOptions> CURRENT = new ThreadLocal<>();
+
+    /** Returns the options for the requests that this thread makes now. */
+    public static CallOptions current() {
+        CallOptions current = CURRENT.get();
+        return current == null ? ORDINARY : current;
+    }
+
+    /**
+     * Whether a caller or holder is a job or an election, which wait for their locks and hold them at length by design. The label is stored
+     * with each claim, so this also works for other instances.
+     *
+     * @param thread the caller's thread name, as the engine reports it
+     */
+    public static boolean isJobOrElection(String thread) {
+        return thread.endsWith(JOB.label) || thread.endsWith(ELECTION.label);
+    }
+
+    public CallOptions skippingOutage(boolean skips) {
+        return skips == skipsOutage ? this : new CallOptions(label, skips);
+    }
+
+    /** Makes a request with these options. It must not run the locked work. */
+    public <T> T applyTo(Supplier<T> request) {
+        CallOptions outer = CURRENT.get();
+        CURRENT.set(this);
+        try {
+            return request.get();
+        } finally {
+            CURRENT.set(outer);
+        }
+    }
+}
