@@ -32,6 +32,21 @@ public final class PgBouncer implements AutoCloseable {
      * @throws IOException if it does not start
      */
     public static PgBouncer before(String postgres) throws IOException {
+        return before(postgres, "any");
+    }
+
+    /**
+     * Starts a pooler that asks for the password {@code secret}.
+     *
+     * @param postgres a URL like {@link PostgresServerExtension#url()}
+     * @return the pooler, whose URL has no password
+     * @throws IOException if it does not start
+     */
+    public static PgBouncer withPasswordBefore(String postgres) throws IOException {
+        return before(postgres, "scram-sha-256");
+    }
+
+    private static PgBouncer before(String postgres, String authentication) throws IOException {
         Path program = Programs.directories(Stream.of(PACKAGES))
                 .map(directory -> directory.resolve("pgbouncer"))
                 .filter(Files::isExecutable)
@@ -40,17 +55,20 @@ public final class PgBouncer implements AutoCloseable {
         URI server = URI.create(postgres.substring("jdbc:".length()));
         DatabaseProcess process = new DatabaseProcess("pgbouncer", Signal.INT::send);
         Path settings = process.data().resolveSibling("pgbouncer.ini");
-        Files.writeString(settings, """
+        Path users = Files.writeString(settings.resolveSibling("users.txt"), "\"test\" \"secret\"\n");
+        Files.writeString(
+                settings, """
                 [databases]
                 * = host=%s port=%d user=test
                 [pgbouncer]
                 listen_addr = 127.0.0.1
                 listen_port = %s
                 unix_socket_dir =
-                auth_type = any
+                auth_type = %s
+                auth_file = %s
                 pool_mode = transaction
                 ignore_startup_parameters = extra_float_digits
-                """.formatted(server.getHost(), server.getPort(), process.port()));
+                """.formatted(server.getHost(), server.getPort(), process.port(), authentication, users));
         process.start("process up", program.toString(), settings.toString());
         return new PgBouncer(
                 process, postgres.replace(server.getAuthority(), process.address()) + "&prepareThreshold=0");

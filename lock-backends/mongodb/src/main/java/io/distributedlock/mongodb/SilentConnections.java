@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Removes silent connections from the client's pool after a timeout. The driver closes only the connection that timed
@@ -36,6 +37,8 @@ final class SilentConnections {
     /** When the last series of pings ended. */
     private long pingedNanos = System.nanoTime();
 
+    private volatile @Nullable Long poolFullAt;
+
     SilentConnections(MongoClient client) {
         this.client = client;
         admin = client.getDatabase("admin")
@@ -47,11 +50,23 @@ final class SilentConnections {
     <T> T removeOnTimeout(Supplier<T> request) {
         long sent = System.nanoTime();
         try {
-            return request.get();
+            T reply = request.get();
+            poolFullAt = null;
+            return reply;
         } catch (MongoTimeoutException | MongoSocketReadTimeoutException e) {
-            remove(sent);
+            boolean isPoolFull = MongoFailures.isPoolFull(e, client.getClusterDescription());
+            poolFullAt = isPoolFull ? Long.valueOf(System.nanoTime()) : null;
+            if (!isPoolFull) { // pings would wait for the same pool
+                remove(sent);
+            }
             throw e;
         }
+    }
+
+    /** Whether the last request timed out while it waited for the pool, so recently that the next one may still be waiting. */
+    boolean isPoolFull() {
+        Long at = poolFullAt;
+        return at != null && System.nanoTime() - at < 2 * LockCollection.REPLY_TIMEOUT.toNanos();
     }
 
     /** Requests that were in flight together share one series of pings. */

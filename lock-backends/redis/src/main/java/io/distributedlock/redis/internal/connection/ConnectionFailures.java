@@ -12,10 +12,10 @@ public final class ConnectionFailures {
     private ConnectionFailures() {}
 
     /** Whether Redis is unreachable, silent or not ready. See {@code LockBackend#isOutage}. */
-    public static boolean isOutage(Throwable failure) {
+    public static boolean isOutage(Throwable failure, boolean hasEverGranted) {
         if (Causes.contain(failure, RedisCommandExecutionException.class::isInstance)) {
             ErrorReply reply = ErrorReply.of(Causes.root(failure));
-            return reply != null && reply.isOutage();
+            return reply != null && reply.isOutage(hasEverGranted);
         }
         return Causes.isNetworkFailure(failure)
                 || (!Causes.isTlsRejection(failure)
