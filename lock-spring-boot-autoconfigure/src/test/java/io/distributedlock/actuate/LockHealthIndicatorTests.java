@@ -16,10 +16,15 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.Status;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 @Timeout(30)
+@Isolated("Captures the log")
 class LockHealthIndicatorTests {
 
     private final FaultyLockBackend backend = new FaultyLockBackend(new InMemoryLockBackend());
@@ -95,6 +100,19 @@ class LockHealthIndicatorTests {
         }
 
         assertThat(health.getStatus()).isEqualTo(Status.DOWN);
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void outageIsLoggedOnceAndWithoutAStackTrace(CapturedOutput output) {
+        backend.inject(Operation.CHECK, Fault.ANSWER_LOST);
+
+        indicator.health();
+        indicator.health();
+
+        assertThat(output.getAll())
+                .containsOnlyOnce("the reply to CHECK was lost")
+                .doesNotContain("\tat ");
     }
 
     private Health healthOf(BackendStatus status) {

@@ -3,19 +3,14 @@ package io.distributedlock.internal.health;
 import io.distributedlock.election.LeaderElection;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a health check.
  *
  * @param status the code of a Spring Boot {@code Status}
  * @param details the details, in display order
- * @param failure why the check failed, for the log
  */
-public record HealthReport(
-        String status,
-        Map<String, Object> details,
-        @Nullable Exception failure) {
+public record HealthReport(String status, Map<String, Object> details) {
 
     static final String UP = "UP";
     static final String DOWN = "DOWN";
@@ -23,14 +18,13 @@ public record HealthReport(
 
     /** Returns the report for {@code lock.enabled=false}. */
     public static HealthReport switchedOff() {
-        return new HealthReport(
-                UNKNOWN, Map.of("reason", "lock.enabled=false: locks do not exclude other instances"), null);
+        return new HealthReport(UNKNOWN, Map.of("reason", "lock.enabled=false: locks do not exclude other instances"));
     }
 
     /** Always UP: an instance that does not lead is as healthy as one that does. */
     public static HealthReport of(LeaderElection election) {
         Map<String, Object> roles = new TreeMap<>();
         election.roles().forEach(role -> roles.put(role, election.isLeader(role) ? "leader" : "candidate"));
-        return new HealthReport(UP, roles, null);
+        return new HealthReport(UP, roles);
     }
 }

@@ -20,9 +20,5 @@ final class ReportIndicator extends AbstractHealthIndicator {
     protected void doHealthCheck(Health.Builder health) {
         HealthReport report = check.get();
         health.status(report.status()).withDetails(report.details());
-        if (report.failure() != null) {
-            // The report's text for "error" replaces the one that the builder derives from the exception.
-            health.withException(report.failure()).withDetails(report.details());
-        }
     }
 }
