@@ -63,7 +63,7 @@ class AsyncCallTests {
 
         /** Starts a call that holds the named lock. */
         Held call(String name) {
-            AsyncCall call = AsyncCall.start(locks, List.of(LockRequest.of(name)));
+            AsyncCall call = new AsyncCall(locks.startCall(List.of(LockRequest.of(name))));
             Leases leases = new Leases(call.granted().join().leases());
             return new Held(call, call.begin(method, leases), leases.all().get(0));
         }

@@ -66,7 +66,7 @@ class JobSimulationTests {
     }
 
     private static List<String> historyOfSomeSeeds() {
-        return LongStream.range(0, 5)
+        return LongStream.range(0, 10)
                 .mapToObj(seed -> Simulation.run(seed, true))
                 .flatMap(run -> run.history.stream())
                 .toList();

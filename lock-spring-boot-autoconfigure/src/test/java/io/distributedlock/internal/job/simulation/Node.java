@@ -74,6 +74,14 @@ public final class Node implements Environment, InstantSource {
     }
 
     @Override
+    public Duration beforeBlockingOn(CompletableFuture<?> future, Duration timeout) {
+        if (!future.isDone()) {
+            await(future, timeout);
+        }
+        return Duration.ZERO;
+    }
+
+    @Override
     public void park(long nanos) {
         sleep(Duration.ofNanos(nanos));
     }

@@ -16,9 +16,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** A database under the real {@code QueueBackend}. */
 final class Store {
@@ -113,16 +110,8 @@ final class Store {
             return inVirtualTime(super.leaveNote(name, token, text));
         }
 
-        /** The engine blocks on these replies with a timeout. */
         private <T> CompletableFuture<T> inVirtualTime(CompletableFuture<T> reply) {
-            CompletableFuture<T> delayed = new CompletableFuture<>() {
-                @Override
-                public T get(long timeout, TimeUnit unit)
-                        throws InterruptedException, ExecutionException, TimeoutException {
-                    node.await(this, Duration.ofNanos(unit.toNanos(timeout)));
-                    return super.get(0, unit);
-                }
-            };
+            CompletableFuture<T> delayed = new CompletableFuture<>();
             reply.whenComplete((value, failure) -> node.after(latency(), () -> {
                 if (failure == null) {
                     delayed.complete(value);
