@@ -17,8 +17,7 @@ public enum ReleaseOutcome {
 
     /**
      * The store did not confirm the release. It is retried in the background until the store replies or the lease has
-     * expired. On MariaDB, MySQL and MongoDB, this is also the occasional outcome for a contended lock that has been
-     * released: they report only how many records a batch has written, and another instance may have overwritten one since.
+     * expired.
      */
     UNKNOWN
 }

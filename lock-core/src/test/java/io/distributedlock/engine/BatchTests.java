@@ -128,16 +128,59 @@ class BatchTests {
     }
 
     @Test
-    void doNotGuessWhetherAReleaseWasWritten() {
+    void reportAReleaseWhoseClaimIsGoneBeforeItsExpiry() {
+        hold("overwritten", "queued", "plain");
+        two.acquire(claim("queued", "other").withWaitTime(ofMinutes(1)));
+        two.run();
+        var released = List.of(release("overwritten"), release("queued"), release("plain"));
+        one.afterWrite = () -> {
+            two.acquire(claim("overwritten", "other"));
+            two.run();
+        };
+        one.run();
+
+        assertThat(released).allSatisfy(reply -> assertThat(reply).isCompletedWithValue(true));
+    }
+
+    @Test
+    void doNotGuessWhetherAReleaseWasWrittenOnceItsClaimMayHaveExpired() {
         hold("overwritten", "revoked", "plain");
         takeOver("revoked");
         var released = List.of(release("overwritten"), release("revoked"), release("plain"));
-        one.afterWrite = () -> takeOver("overwritten");
-
+        one.afterWrite = () -> {
+            time.pause(ofMinutes(2));
+            takeOver("overwritten");
+        };
         one.run();
 
         assertThat(released.subList(0, 2)).allMatch(CompletableFuture::isCompletedExceptionally);
         assertThat(released.get(2)).isCompletedWithValue(true);
+    }
+
+    @Test
+    void neverTakeTheTokenOfAWriteThatReplacedTheirs() {
+        var grants = acquire("a", "b");
+        one.afterWrite = () -> {
+            time.pause(ofMinutes(2));
+            two.acquire(claim("a", "other"));
+            two.run();
+        };
+        one.run();
+
+        assertThat(grants.get(0))
+                .as("the claim expired, and another holder has the lock")
+                .isCompletedWithValue(Optional.empty());
+    }
+
+    @Test
+    void countAsQueuedAlsoInAGroup() {
+        hold("a");
+        one.acquire(claim("single"));
+        Burst.send(() -> acquire("first", "second"));
+
+        assertThat(List.of("single", "first", "second")).allMatch(one::isQueued);
+        one.run();
+        assertThat(List.of("single", "first", "second")).noneMatch(one::isQueued);
     }
 
     @Test

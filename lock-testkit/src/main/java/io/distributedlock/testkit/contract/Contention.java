@@ -9,7 +9,6 @@ import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
 import io.distributedlock.testkit.HistoryChecker;
 import io.distributedlock.testkit.Occupancy;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -30,20 +29,19 @@ final class Contention {
     private static final int THREADS = 8;
     private static final int NAMES = 3;
     private static final int TURNS_PER_WRITER = 4;
-    private static final int TURNS_PER_UNKNOWN_OUTCOME = 10;
 
     private final Scene scene;
     private final AtomicInteger turnsLeft;
-    private final AtomicInteger unknownOutcomesLeft;
     private final AtomicReference<@Nullable AssertionError> violation = new AtomicReference<>();
 
     /** Whether a holder was still in its critical section when its grant expired. */
     private volatile boolean overstayed;
 
+    private final Sections sections = new Sections();
+
     Contention(Scene scene) {
         this.scene = scene;
         this.turnsLeft = new AtomicInteger(scene.fixture.criticalSections());
-        this.unknownOutcomesLeft = new AtomicInteger(scene.fixture.criticalSections() / TURNS_PER_UNKNOWN_OUTCOME);
     }
 
     void ofWriters() {
@@ -92,30 +90,17 @@ final class Contention {
             LockClaim claim = scene.withLongWait(claimOfTurn.apply(turn));
             LockGrant grant = scene.resultOf(scene.send(client, claim), scene.longLease())
                     .orElseThrow(() -> new AssertionError("Not granted within " + Durations.format(claim.waitTime())));
+            long entered = System.nanoTime();
             check(() -> section.accept(grant));
+            sections.add(grant, entered, System.nanoTime());
             if (Scene.hasExpired(grant)) {
                 overstayed = true;
             }
-            release(client, grant);
+            boolean hadTheGrant = scene.release(client, claim);
+            check(() -> assertThat(hadTheGrant || Scene.hasExpired(grant))
+                    .as("the store kept the grant until its deadline")
+                    .isTrue());
         }
-    }
-
-    /**
-     * A store that reports only totals cannot always tell whether it has written a release that another client has
-     * overwritten since. The release must then fail instead of guessing, and is retried as by the engine.
-     */
-    private void release(LockBackend client, LockGrant grant) {
-        Optional<Boolean> reply = unknownOutcomesLeft.get() > 0
-                ? scene.tryRelease(client, grant.claim())
-                : Optional.of(scene.release(client, grant.claim()));
-        if (reply.isEmpty()) {
-            unknownOutcomesLeft.decrementAndGet();
-            scene.release(client, grant.claim());
-            return;
-        }
-        check(() -> assertThat(reply.get() || Scene.hasExpired(grant))
-                .as("the store kept the grant until its deadline")
-                .isTrue());
     }
 
     private void check(Runnable assertions) {
@@ -129,6 +114,9 @@ final class Contention {
 
     private void report() {
         AssertionError first = violation.get();
+        if (first == null || overstayed) {
+            sections.verify();
+        }
         if (first != null && overstayed) {
             abort(Scene.STALLED);
         }
