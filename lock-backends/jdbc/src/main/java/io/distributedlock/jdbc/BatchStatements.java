@@ -55,12 +55,12 @@ final class BatchStatements {
     /** Without the hints, MariaDB scans small tables in full, and then waits for rows that it does not need. */
     private static final String MYSQL_UPDATE = """
         update (
-            select old.name, new.version, new.queue
+            select old.name, new.expected, new.version, new.queue
             from (%3$s) as new
             straight_join %1$s as old force index (primary) on old.name = new.name and old.version = new.expected
             limit %4$s for update skip locked
         ) as unlocked
-        straight_join %1$s as lock_row force index (primary) on lock_row.name = unlocked.name
+        straight_join %1$s as lock_row force index (primary) on lock_row.name = unlocked.name and lock_row.version = unlocked.expected
         set lock_row.version = unlocked.version, lock_row.queue = unlocked.queue, lock_row.written = %2$s\
         """;
 
@@ -76,6 +76,12 @@ final class BatchStatements {
 
     private static final String MYSQL_ROW =
             "select ? as name, cast(? as signed) as expected, cast(? as signed) as version, ? as queue";
+
+    /**
+     * The statements above pass a record through a derived table. With server-side prepared statements, its column holds 65,535 bytes,
+     * and MariaDB cuts off a longer value without an error. A character has up to four bytes.
+     */
+    private static final int MYSQL_LONGEST_SHARED_RECORD = 16_000;
 
     private final LockTable table;
     private final SqlDialect dialect;
@@ -125,6 +131,42 @@ final class BatchStatements {
         };
     }
 
+    /**
+     * Retries a batch whose reply was lost. The version in each row shows whether its write had arrived. One more commit confirms all that
+     * had, and those that had not are written together.
+     */
+    List<WriteResult> writeAgain(List<Write> writes, SQLException lost) throws SQLException {
+        List<Stored> records = read(writes.stream().map(Write::name).toList());
+        List<Write> missing = new ArrayList<>();
+        boolean hasArrived = false;
+        boolean isConfirmed = false;
+        for (int i = 0; i < writes.size(); i++) {
+            Write write = writes.get(i);
+            Stored stored = records.get(i);
+            if (stored.version() == write.expected()) {
+                missing.add(write);
+            } else if (stored.version() == write.version()) {
+                hasArrived = true;
+                isConfirmed = isConfirmed || table.confirm(prefix + write.name(), stored);
+            }
+        }
+        if (hasArrived && !isConfirmed) {
+            throw lost;
+        }
+        Iterator<WriteResult> repeated = (missing.isEmpty() ? List.<WriteResult>of() : write(missing)).iterator();
+        List<WriteResult> results = new ArrayList<>();
+        for (int i = 0; i < writes.size(); i++) {
+            Stored stored = records.get(i);
+            if (stored.version() == writes.get(i).expected()) {
+                results.add(repeated.next());
+            } else {
+                boolean isOwn = stored.version() == writes.get(i).version();
+                results.add(isOwn ? WriteResult.written(stored.written()) : WriteResult.of(Status.UNKNOWN));
+            }
+        }
+        return results;
+    }
+
     private List<WriteResult> oneByOne(List<Write> writes) throws SQLException {
         List<WriteResult> results = new ArrayList<>();
         for (Write write : writes) {
@@ -164,15 +206,23 @@ final class BatchStatements {
 
     /** MariaDB and MySQL have no statement that both inserts rows and skips locked ones. */
     private List<WriteResult> updateAndInsert(List<Write> writes) throws SQLException {
-        Map<Boolean, List<Write>> byNovelty =
-                writes.stream().collect(Collectors.partitioningBy(write -> write.expected() == 0));
+        Map<Boolean, List<Write>> byNovelty = writes.stream()
+                .filter(write -> !isLong(write))
+                .collect(Collectors.partitioningBy(write -> write.expected() == 0));
         Iterator<WriteResult> updated = writeRows(MYSQL_UPDATE, byNovelty.getOrDefault(false, List.of()))
                 .iterator();
         Iterator<WriteResult> inserted =
                 writeRows(MYSQL_INSERT, byNovelty.getOrDefault(true, List.of())).iterator();
+        Iterator<WriteResult> alone = oneByOne(
+                        writes.stream().filter(BatchStatements::isLong).toList())
+                .iterator();
         return writes.stream()
-                .map(write -> (write.expected() == 0 ? inserted : updated).next())
+                .map(write -> (isLong(write) ? alone : write.expected() == 0 ? inserted : updated).next())
                 .toList();
+    }
+
+    private static boolean isLong(Write write) {
+        return write.queue().length() > MYSQL_LONGEST_SHARED_RECORD;
     }
 
     /**

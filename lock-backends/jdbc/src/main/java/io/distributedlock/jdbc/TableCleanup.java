@@ -21,9 +21,9 @@ final class TableCleanup {
     /** Without the hints, MariaDB scans small tables in full, and then waits for rows that it does not need. */
     private static final String DELETE_ALL = """
         delete %1$s from (
-            select name from %1$s force index (primary) where %2$s limit %3$d for update skip locked
+            select name, version from %1$s force index (primary) where %2$s limit %3$d for update skip locked
         ) as unlocked
-        straight_join %1$s force index (primary) on %1$s.name = unlocked.name\
+        straight_join %1$s force index (primary) on %1$s.name = unlocked.name and %1$s.version = unlocked.version\
         """;
 
     private final LockTable table;
@@ -71,21 +71,28 @@ final class TableCleanup {
         for (Map.Entry<String, Long> row : versions.entrySet()) {
             delete.setString(1, row.getKey());
             delete.setLong(2, row.getValue());
+            delete.setLong(3, row.getValue());
             table.commit(delete, delete::executeUpdate);
         }
     }
 
     private void deleteAll(Map<String, Long> versions) throws SQLException {
         int count = versions.size();
-        String listed = LISTED.formatted(String.join(", ", Collections.nCopies(count, "?")));
-        String sql = table.dialect().writesRowsInOneStatement()
+        String parameters = String.join(", ", Collections.nCopies(count, "?"));
+        String listed = LISTED.formatted(parameters);
+        boolean joins = table.dialect().writesRowsInOneStatement();
+        String sql = joins
                 ? DELETE_ALL.formatted(table.name(), listed, count)
-                : ("delete from %1$s where name in " + LockTable.UNLOCKED.formatted(listed)).formatted(table.name());
+                : ("delete from %1$s where name in " + LockTable.UNLOCKED.formatted(listed) + " and version in (%2$s)")
+                        .formatted(table.name(), parameters);
         try (PreparedStatement delete = table.connection().prepareStatement(sql)) {
             int column = 0;
             for (Map.Entry<String, Long> row : versions.entrySet()) {
                 delete.setString(++column, row.getKey());
                 delete.setLong(count + column, row.getValue());
+                if (!joins) {
+                    delete.setLong(2 * count + column, row.getValue());
+                }
             }
             table.commit(table.limited(delete), delete::executeUpdate);
         }

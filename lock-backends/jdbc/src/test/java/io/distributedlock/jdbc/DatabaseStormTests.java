@@ -54,7 +54,7 @@ class DatabaseStormTests {
 
         @Override
         public Store store() {
-            return at(mariaDb.url()).withFault("crash", () -> {
+            return at(mariaDb.url() + "&useServerPrepStmts=true").withFault("crash", () -> {
                 mariaDb.kill();
                 mariaDb.start();
             });

@@ -191,19 +191,37 @@ abstract class LockTableContract {
     void retryDoesNotTakeAForeignWriteForItsOwn() throws SQLException {
         insert("a");
 
-        assertThatThrownBy(() -> one.writeAgain(PREFIX, List.of(new Write("a", 0, 2, "own")), lost))
+        assertThatThrownBy(() -> one.writeAgain(PREFIX, new Write("a", 0, 2, "own"), lost))
                 .isSameAs(lost);
 
         assertThat(stored("a").queue()).isEqualTo(FREE);
     }
 
     @Test
+    void retryOfABatchConfirmsRepeatsOrLeavesOpenEachWrite() throws SQLException {
+        Write arrived = new Write("a", 0, 1, "own");
+        OptionalLong time = one.write(PREFIX, arrived);
+        insert("c");
+
+        List<WriteResult> results = new BatchStatements(one, PREFIX)
+                .writeAgain(List.of(arrived, new Write("b", 0, 2, "own"), new Write("c", 0, 3, "own")), lost);
+
+        assertThat(results)
+                .containsExactly(
+                        WriteResult.of(time),
+                        WriteResult.written(stored("b").written()),
+                        WriteResult.of(Status.UNKNOWN));
+        assertThat(stored("a").version()).as("confirmed by another commit").isNotEqualTo(arrived.version());
+        assertThat(stored("c").queue()).isEqualTo(FREE);
+    }
+
+    @Test
     void retryRepeatsAWriteThatDidNotArrive() throws SQLException {
         insert("a");
 
-        List<OptionalLong> times = one.writeAgain(PREFIX, List.of(new Write("a", 1, 2, "own")), lost);
+        OptionalLong time = one.writeAgain(PREFIX, new Write("a", 1, 2, "own"), lost);
 
-        assertThat(times).containsExactly(OptionalLong.of(stored("a").written()));
+        assertThat(time).hasValue(stored("a").written());
         assertThat(stored("a").queue()).isEqualTo("own");
     }
 
@@ -212,8 +230,7 @@ abstract class LockTableContract {
         insert("a");
         replies.beforeNext(() -> two.write(PREFIX, new Write("a", 1, 3, "foreign")));
 
-        assertThat(one.writeAgain(PREFIX, List.of(new Write("a", 1, 2, "own")), lost))
-                .containsExactly(OptionalLong.empty());
+        assertThat(one.writeAgain(PREFIX, new Write("a", 1, 2, "own"), lost)).isEmpty();
 
         assertThat(stored("a").queue()).isEqualTo("foreign");
     }
@@ -223,7 +240,7 @@ abstract class LockTableContract {
         Write write = new Write("a", 0, 1, "own");
         OptionalLong time = one.write(PREFIX, write);
 
-        assertThat(one.writeAgain(PREFIX, List.of(write), lost)).containsExactly(time);
+        assertThat(one.writeAgain(PREFIX, write, lost)).isEqualTo(time);
 
         assertThat(stored("a").version()).isNotEqualTo(write.version());
         assertThat(stored("a").written()).isEqualTo(time.orElseThrow());
@@ -236,7 +253,7 @@ abstract class LockTableContract {
         one.write(PREFIX, write);
         replies.beforeNext(() -> two.write(PREFIX, new Write("a", 1, 2, "foreign")));
 
-        assertThatThrownBy(() -> one.writeAgain(PREFIX, List.of(write), lost)).isSameAs(lost);
+        assertThatThrownBy(() -> one.writeAgain(PREFIX, write, lost)).isSameAs(lost);
 
         assertThat(stored("a").version()).isEqualTo(2);
     }

@@ -11,11 +11,16 @@ import io.distributedlock.internal.Burst;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
 import io.distributedlock.spi.Renewal;
+import io.distributedlock.spi.queue.QueueBackend.Stored;
+import io.distributedlock.spi.queue.QueueBackend.Write;
+import io.distributedlock.spi.queue.WriteResult;
+import io.distributedlock.testserver.BatchComparison;
 import io.distributedlock.testserver.MongoDbServerExtension;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -49,6 +54,47 @@ class MongoBatchTests {
         one.close();
         two.close();
         client.close();
+    }
+
+    @Test
+    void batchesEqualSingleWrites() throws Exception {
+        try (MongoLockBackend single = new MongoLockBackend(client, "single", "test", collection)) {
+            new BatchComparison(recordsOf(one), recordsOf(single)).run();
+        }
+    }
+
+    private static BatchComparison.Records recordsOf(MongoLockBackend backend) {
+        return new BatchComparison.Records() {
+            @Override
+            public Stored read(String name) {
+                return backend.read(name);
+            }
+
+            @Override
+            public OptionalLong write(Write write) {
+                return backend.write(write);
+            }
+
+            @Override
+            public List<Stored> readBatch(List<String> names) {
+                return backend.readBatch(names);
+            }
+
+            @Override
+            public List<WriteResult> writeBatch(List<Write> writes) {
+                return backend.writeBatch(writes);
+            }
+        };
+    }
+
+    @Test
+    void notesDoNotOccupyTheThreadsOfClaims() throws Exception {
+        CompletableFuture<String> thread = new CompletableFuture<>();
+
+        one.executorForNoteOf("0")
+                .execute(() -> thread.complete(Thread.currentThread().getName()));
+
+        assertThat(thread.get(30, TimeUnit.SECONDS)).startsWith("lock-mongodb-note");
     }
 
     private static List<LockClaim> claims() {
