@@ -1,9 +1,11 @@
 package io.distributedlock.etcd;
 
+import io.distributedlock.spi.support.Alarms;
 import io.etcd.jetcd.kv.GetResponse;
 import io.etcd.jetcd.kv.TxnResponse;
 import io.etcd.jetcd.op.Cmp;
 import io.etcd.jetcd.op.Op;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -21,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class TransactionBatches {
 
     private static final int MAX_IN_FLIGHT = 4;
+
+    /** After this time, a request no longer counts as in flight. It may have gone to a member that is frozen, while the others reply. */
+    private static final Duration SLOW = Duration.ofMillis(100);
 
     /** Well below etcd's default limit of 128 operations in a transaction. */
     private static final int BATCH_SIZE = 32;
@@ -41,6 +46,9 @@ final class TransactionBatches {
     private final Deque<Pending> waiting = new ArrayDeque<>();
     private int inFlight;
 
+    /** How many requests have succeeded. */
+    private long successes;
+
     TransactionBatches(EtcdConnection connection) {
         this.connection = connection;
     }
@@ -57,33 +65,79 @@ final class TransactionBatches {
 
     private void sendWaiting() {
         for (List<Pending> batch = take(); !batch.isEmpty(); batch = take()) {
-            List<Pending> sent = batch;
-            CompletableFuture<List<Reply>> request;
-            try {
-                request = send(sent);
-            } catch (Throwable notSent) {
-                request = CompletableFuture.failedFuture(EtcdFailure.of(notSent, connection.address()));
+            new Request(batch).start();
+        }
+    }
+
+    /** One request, which occupies a slot until it ends or is slow. */
+    private final class Request {
+
+        private final List<Pending> batch;
+        private final long successesBefore;
+        private boolean hasSlot = true;
+
+        Request(List<Pending> batch) {
+            this.batch = batch;
+            synchronized (TransactionBatches.this) {
+                successesBefore = successes;
             }
-            request.whenComplete((replies, failure) -> ended(sent, replies, failure));
+        }
+
+        void start() {
+            CompletableFuture<List<Reply>> reply;
+            try {
+                reply = send(batch);
+                Alarms.Alarm slow = connection.alarms().set(SLOW.toNanos(), () -> {
+                    freeSlot();
+                    sendWaiting();
+                });
+                reply.whenComplete((replies, failure) -> slow.cancel());
+            } catch (Throwable notSent) {
+                reply = CompletableFuture.failedFuture(EtcdFailure.of(notSent, connection.address()));
+            }
+            reply.whenComplete(this::ended);
+        }
+
+        private void freeSlot() {
+            synchronized (TransactionBatches.this) {
+                inFlight -= hasSlot ? 1 : 0;
+                hasSlot = false;
+            }
+        }
+
+        private void ended(List<Reply> replies, @Nullable Throwable failure) {
+            freeSlot();
+            List<Pending> unsent = failingWith(failure, successesBefore);
+            try {
+                sendWaiting();
+            } finally {
+                complete(batch, unsent, replies, failure);
+            }
         }
     }
 
     /**
-     * The keys of one request get the same revision, which orders a lock's claims, so each lock occurs once. An expired lease
-     * or a full disk fails a whole request, so a batch has one lease, or only deletions.
+     * The keys of one request get the same revision, which orders a lock's claims, so each lock has one put at most; the others
+     * gain nothing by waiting. An expired lease fails a whole request, so a batch has one lease, or only deletions, which etcd also
+     * accepts when it is full.
      */
     @SuppressWarnings("ReferenceEquality") // the batch holds the same instances, in the same order
     private synchronized List<Pending> take() {
-        if (waiting.isEmpty() || inFlight == MAX_IN_FLIGHT) {
+        if (waiting.isEmpty() || (inFlight >= MAX_IN_FLIGHT && !cannotShareARequest())) {
             return List.of();
         }
         long lease = waiting.element().transaction().lease();
-        Set<String> locks = new HashSet<>();
+        Set<String> closed = new HashSet<>(); // the transactions of a lock keep their order
         List<Pending> batch = new ArrayList<>();
         for (var all = waiting.iterator(); all.hasNext() && batch.size() < BATCH_SIZE; ) {
             Pending next = all.next();
-            if (locks.add(next.transaction().lock()) && next.transaction().lease() == lease) {
+            Transaction transaction = next.transaction();
+            boolean joins = transaction.lease() == lease && !closed.contains(transaction.lock());
+            if (joins) {
                 batch.add(next);
+            }
+            if (!joins || lease != 0) {
+                closed.add(transaction.lock());
             }
         }
         // Only now, so that an error above loses neither a transaction nor a slot.
@@ -96,6 +150,16 @@ final class TransactionBatches {
         }
         inFlight++;
         return batch;
+    }
+
+    /** Whether the first and the last waiting transaction are puts of one lock. */
+    private boolean cannotShareARequest() {
+        Transaction first = waiting.getFirst().transaction();
+        Transaction last = waiting.getLast().transaction();
+        return waiting.size() > 1
+                && first.lease() != 0
+                && last.lease() != 0
+                && first.lock().equals(last.lock());
     }
 
     private CompletableFuture<List<Reply>> send(List<Pending> batch) {
@@ -132,15 +196,6 @@ final class TransactionBatches {
                 request.getHeader().getRevision());
     }
 
-    private void ended(List<Pending> batch, List<Reply> replies, @Nullable Throwable failure) {
-        List<Pending> unsent = leave(failure);
-        try {
-            sendWaiting();
-        } finally {
-            complete(batch, unsent, replies, failure);
-        }
-    }
-
     private static void complete(
             List<Pending> batch, List<Pending> unsent, List<Reply> replies, @Nullable Throwable failure) {
         if (failure == null) {
@@ -153,10 +208,12 @@ final class TransactionBatches {
         }
     }
 
-    /** Returns the waiting transactions that fail too, because each batch would otherwise wait for its own timeout. */
-    private synchronized List<Pending> leave(@Nullable Throwable failure) {
-        inFlight--;
-        if (failure == null || EtcdFailure.isLeaseGone(failure)) {
+    /** Returns the waiting transactions that fail too, if etcd has not replied to anything since the failed request was sent. */
+    private synchronized List<Pending> failingWith(@Nullable Throwable failure, long successesBefore) {
+        if (failure == null) {
+            successes++;
+        }
+        if (failure == null || successes != successesBefore || EtcdFailure.isLeaseGone(failure)) {
             return List.of();
         }
         List<Pending> unsent = List.copyOf(waiting);

@@ -1,6 +1,7 @@
 package io.distributedlock.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.HolderInfo;
 import io.distributedlock.spi.LockBackend;
@@ -12,6 +13,7 @@ import io.etcd.jetcd.Client;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -77,6 +79,34 @@ class EtcdBatchTests {
 
         assertThat(grants.stream().map(LockGrant::token).distinct()).hasSizeLessThan(claims.size());
         assertThat(IntStream.range(0, 40).filter(i -> !releases.get(i).join())).containsExactly(20);
+    }
+
+    /** The client uses its endpoints in turn. The second one accepts requests and does not reply, like a frozen member. */
+    @Test
+    void frozenMemberDelaysOnlyTheRequestsThatReachIt() throws IOException {
+        try (TcpProxy frozen = new TcpProxy(URI.create(etcd.urls().get(0)).getPort());
+                EtcdLockBackend client = new EtcdLockBackend(
+                        Client.builder().endpoints(etcd.urls().get(0), "http://" + frozen.address()),
+                        "/locks",
+                        UUID.randomUUID().toString(),
+                        MINUTE)) {
+            for (int i = 0; i < 10; i++) {
+                client.acquire(claim("warm-up:" + i)).join();
+            }
+            frozen.delayReplies(MINUTE);
+            List<CompletableFuture<Optional<LockGrant>>> calls = new ArrayList<>();
+
+            await().pollInterval(Duration.ofMillis(10)).atMost(MINUTE).until(() -> {
+                calls.add(client.acquire(claim("order:" + calls.size())));
+                return calls.size() == 100;
+            });
+            await().atMost(MINUTE).until(() -> calls.stream().allMatch(CompletableFuture::isDone));
+
+            assertThat(calls)
+                    .filteredOn(call -> !call.isCompletedExceptionally())
+                    .hasSizeGreaterThan(20);
+            frozen.delayReplies(Duration.ZERO);
+        }
     }
 
     @Test
