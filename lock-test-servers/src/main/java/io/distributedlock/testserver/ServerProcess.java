@@ -4,8 +4,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.testreport.ServerStartException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +23,9 @@ abstract class ServerProcess {
     private final String name;
     private final Thread atExit = new Thread(this::end, "end-server");
     private volatile @Nullable Process process;
+
+    /** Whether the test itself has ended the current process. */
+    private volatile boolean isEndExpected;
 
     ServerProcess(String name) throws IOException {
         this.name = name;
@@ -52,6 +57,8 @@ abstract class ServerProcess {
      * inherited the open file, and keeps it until it execs.
      */
     final void launch() {
+        keepLogIfDied();
+        isEndExpected = false;
         process = await("start of " + name)
                 .pollInSameThread()
                 .pollDelay(Duration.ZERO)
@@ -86,6 +93,7 @@ abstract class ServerProcess {
     }
 
     final void awaitEnd() {
+        isEndExpected = true;
         running().onExit().orTimeout(20, TimeUnit.SECONDS).join();
     }
 
@@ -98,9 +106,29 @@ abstract class ServerProcess {
     }
 
     final void close() throws IOException {
+        keepLogIfDied();
         end();
         Runtime.getRuntime().removeShutdownHook(atExit);
         directory.delete();
+    }
+
+    /** The directory is deleted with the server, so the log of one that has ended by itself is copied into the test reports. */
+    @SuppressWarnings("SystemOut") // the test's output is part of its report
+    private void keepLogIfDied() {
+        Process last = process;
+        if (last == null || last.isAlive() || isEndExpected) {
+            return;
+        }
+        try {
+            Path reports = Files.createDirectories(Path.of("target", "surefire-reports"));
+            Path kept = reports.resolve(directory.path().getFileName() + ".log");
+            Files.copy(log(), kept, StandardCopyOption.REPLACE_EXISTING);
+            System.err.printf(
+                    "%s has ended with exit code %d. Its log is in %s%n",
+                    name, last.exitValue(), kept.toAbsolutePath());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void end() {

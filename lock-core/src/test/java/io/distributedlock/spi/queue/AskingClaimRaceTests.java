@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every pair of events of one waiting claim, on two threads, in the interleavings that Lincheck chooses. */
 @Tag("interleavings")
-@Tag("nightly")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class AskingClaimRaceTests {
 

@@ -30,7 +30,8 @@ import org.awaitility.Awaitility;
  * Three instances compete for locks while two of them and the servers suffer faults. The third is always there to take
  * their locks, and runs the released version if {@code lock.released} names the folder with its jars.
  *
- * <p>Only {@link #verify()} asserts safety. Whatever a slow machine can delay is awaited, and fails with a timeout.
+ * <p>{@link #verify()} asserts safety, and {@link #awaitRecovery()} progress. Both failures are final. What a slow machine can delay
+ * before that is awaited, and fails with a timeout that may be retried.
  */
 public final class Storm implements AutoCloseable {
 
@@ -133,16 +134,33 @@ public final class Storm implements AutoCloseable {
     /** Waits until all instances acquire locks again, no writer starves, no call hangs, and nothing is left over. */
     void awaitRecovery() {
         long calm = System.nanoTime();
+
         if (store.fair) {
-            execute(Command.CROWD);
-            execute(Command.WRITE);
+            require("Readers do not starve a writer", () -> {
+                execute(Command.CROWD);
+                execute(Command.WRITE);
+            });
         }
-        awaitNone("missing in the history", () -> missing(History.read(directory), calm));
-        execute(Command.STOP);
+        require(
+                "Every instance acquires locks again",
+                () -> awaitNone("missing in the history", () -> missing(History.read(directory), calm)));
+        require("Every call returns", () -> execute(Command.STOP));
         // The instances still run, so a leaked claim does not disappear with its session.
-        instances.get(0).send(Command.ACQUIRE_EACH);
-        instances.get(0).await(Command.ACQUIRE_EACH);
-        awaitNone("leftovers", this::leftovers);
+        require("Every lock is free", () -> {
+            instances.get(0).send(Command.ACQUIRE_EACH);
+            instances.get(0).await(Command.ACQUIRE_EACH);
+        });
+        require("No claim is left in the store", () -> awaitNone("leftovers", this::leftovers));
+    }
+
+    /** A hang, a leak and starvation are intermittent, so a retry would hide them. The timeout is no cause, or it would allow one. */
+    static void require(String progress, Runnable wait) {
+        try {
+            wait.run();
+        } catch (RuntimeException timeout) {
+            throw new AssertionError(
+                    "%s: not after the faults, with storm.seed=%d. %s".formatted(progress, SEED, timeout));
+        }
     }
 
     /** Notes outlive their locks, and the lock of the periodic cleanup stays held after a pass. */

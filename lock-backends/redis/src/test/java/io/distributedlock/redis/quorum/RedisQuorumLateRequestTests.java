@@ -129,6 +129,24 @@ class RedisQuorumLateRequestTests extends ClosingTests {
         assertThat(nodes).allSatisfy(node -> assertThat(entries(node)).isEmpty());
     }
 
+    /** Another lock of the hash slot has had a greater token, and its own key has expired since. */
+    @Test
+    void aSmallerTokenDoesNotLowerTheTokenOfItsHashSlot() {
+        String greater = Long.toString(micros(LONG));
+        for (Redis node : nodes) {
+            node.commands().set(node.keys.ofLock(LOCK).slotToken(), greater);
+            node.commands().set(node.keys.ofLock(LOCK).nameToken(), "1");
+        }
+
+        assertThat(held(backend::acquire, claim).token()).isLessThan(Long.parseLong(greater));
+        awaitAllReplies();
+
+        assertThat(nodes)
+                .allSatisfy(node -> assertThat(
+                                node.commands().get(node.keys.ofLock(LOCK).slotToken()))
+                        .isEqualTo(greater));
+    }
+
     private void assertOutlastsEarlierRequests(LockGrant grant) throws IOException {
         awaitAllReplies();
         for (TcpProxy proxy : proxies) {
