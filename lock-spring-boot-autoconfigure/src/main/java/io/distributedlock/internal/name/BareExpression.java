@@ -4,7 +4,6 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.springframework.expression.ParseException;
 import org.springframework.expression.spel.SpelNode;
 import org.springframework.expression.spel.ast.BeanReference;
 import org.springframework.expression.spel.ast.CompoundExpression;
@@ -36,12 +35,15 @@ record BareExpression(String fix, boolean isCertain) {
             return Optional.empty();
         }
         String spel = hasBraces ? BRACES.matcher(name).replaceAll("$1") : name;
-        SpelNode root;
         try {
-            root = PARSER.parseRaw(spel).getAST();
-        } catch (ParseException | IllegalStateException | IllegalArgumentException text) {
+            return of(spel, PARSER.parseRaw(spel).getAST(), hasBraces);
+        } catch (RuntimeException
+                | StackOverflowError text) { // the parser has no single exception for what is not SpEL
             return Optional.empty();
         }
+    }
+
+    private static Optional<BareExpression> of(String spel, SpelNode root, boolean hasBraces) {
         if (hasPlainWord(root)) {
             return Optional.empty();
         }

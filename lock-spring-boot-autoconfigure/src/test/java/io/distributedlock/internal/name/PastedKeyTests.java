@@ -2,9 +2,14 @@ package io.distributedlock.internal.name;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +30,33 @@ class PastedKeyTests {
 
     PastedKeyTests() {
         beans.registerSingleton("users", "ann");
+    }
+
+    @Test
+    void nameMayEndLikeANumberWithAnExponent() {
+        assertThat(names("timetable:class-7e")).containsExactly("timetable:class-7e");
+    }
+
+    @Test
+    void noNameMakesTheCheckThrowAnythingButItsOwnError() {
+        String[] pieces =
+                "7 e E 0x L . f a id #id # @ ' \" ( ) [ ] { } #{ + - ? : ! ^ $ & | < = , T new \\ é".split(" ", -1);
+        Random random = new Random(Long.getLong("names.seed", 1));
+        List<String> all = new ArrayList<>(List.of("(".repeat(9_000), "1+".repeat(4_000) + "1", "x".repeat(20_000)));
+        for (int i = 0; i < 20_000; i++) {
+            all.add(random.ints(1 + random.nextInt(7), 0, pieces.length)
+                    .mapToObj(piece -> pieces[piece])
+                    .collect(Collectors.joining()));
+        }
+
+        for (String name : all) {
+            assertThatNoException().as(name).isThrownBy(() -> BareExpression.of(name));
+        }
+    }
+
+    @Test
+    void expressionThatBreaksTheTokenizerIsReportedAsInvalid() {
+        assertThatIllegalArgumentException().isThrownBy(() -> names("#{7e}")).withMessageContaining("'7e' is not SpEL");
     }
 
     private List<String> names(String template) {
