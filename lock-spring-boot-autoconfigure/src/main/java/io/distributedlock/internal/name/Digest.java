@@ -2,56 +2,94 @@ package io.distributedlock.internal.name;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
+import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Date;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TimeZone;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.InputStreamSource;
 import org.springframework.util.ObjectUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
  * The {@code digest} function of lock names: the first 128 bits of the SHA-256 of a value's content. Instances of different
  * versions must agree on it, so the encoding must never change.
+ *
+ * <p>The first pass accepts only values with an {@code equals()}. If it fails, a second one also accepts the arguments of controllers. The
+ * passes are separate because they disagree about values such as a model or a principal, and the text of the first one must stay.
  */
 final class Digest {
 
     private static final int MAX_DEPTH = 32;
     private static final int BYTES = 16;
 
-    private Digest() {}
+    private final boolean acceptsWebArguments;
+
+    private Digest(boolean acceptsWebArguments) {
+        this.acceptsWebArguments = acceptsWebArguments;
+    }
 
     /** @throws IllegalArgumentException if the value contains something without a stable content */
     static String of(@Nullable Object value) {
-        return hash(encode(value, 0).getBytes(UTF_8));
+        String encoded;
+        try {
+            encoded = new Digest(false).encode(value, 0);
+        } catch (IllegalArgumentException notInTheFirstPass) {
+            encoded = new Digest(true).encode(value, 0);
+        }
+        return hash(encoded.getBytes(UTF_8));
     }
 
     private static String hash(byte[] bytes) {
+        return HexFormat.of().formatHex(sha256().digest(bytes), 0, BYTES);
+    }
+
+    private static String hash(InputStreamSource upload) {
+        MessageDigest digest = sha256();
+        try (InputStream content = new DigestInputStream(upload.getInputStream(), digest)) {
+            content.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            throw new IllegalArgumentException("digest() could not read an upload: " + e.getMessage(), e);
+        }
+        return HexFormat.of().formatHex(digest.digest(), 0, BYTES);
+    }
+
+    private static MessageDigest sha256() {
         try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes), 0, BYTES);
+            return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("Every JDK has SHA-256", e);
         }
     }
 
-    private static String encode(@Nullable Object wrapped, int depth) {
+    private String encode(@Nullable Object wrapped, int depth) {
         Object value = KeyParts.unwrap(wrapped);
         if (value == null) {
             return "-";
         }
         if (depth > MAX_DEPTH) {
             throw refused(value, "is nested more than %d levels deep, or contains itself".formatted(MAX_DEPTH));
+        }
+        WebArgument kind = acceptsWebArguments ? WebArgument.of(value.getClass()) : null;
+        if (kind != null) {
+            return webArgument(kind, value, depth);
         }
         if (value instanceof byte[] bytes) {
             return "b" + hash(bytes);
@@ -75,6 +113,44 @@ final class Digest {
         return value instanceof Enum<?> || KeyText.isPlatformType(value.getClass())
                 ? text(scalar(value))
                 : fields(value, depth);
+    }
+
+    private String webArgument(WebArgument kind, Object value, int depth) {
+        return switch (kind) {
+            case CONTEXT -> {
+                if (depth == 0) {
+                    throw refused(value, "belongs to the framework, and is the same for all requests");
+                }
+                yield "-";
+            }
+            case TEXT -> text(value.toString());
+            case TIME_ZONE -> text(((TimeZone) value).getID());
+            case USER -> encode(kind.read(value, "getName", "getUsername"), depth + 1);
+            case JSON -> json(value, depth);
+            case UPLOAD ->
+                join(
+                        "u",
+                        Stream.of(
+                                encode(kind.read(value, "getOriginalFilename", "getSubmittedFileName"), depth + 1),
+                                hash(() -> (InputStream) Objects.requireNonNull(kind.read(value, "getInputStream")))));
+        };
+    }
+
+    /** The same for Jackson 2 and 3, and for any order of the properties. */
+    private String json(Object node, int depth) {
+        if (Boolean.TRUE.equals(WebArgument.JSON.read(node, "isObject"))) {
+            Map<Object, Object> properties = new HashMap<>();
+            for (Object property : (Set<?>) Objects.requireNonNull(WebArgument.JSON.read(node, "properties"))) {
+                properties.put(((Map.Entry<?, ?>) property).getKey(), ((Map.Entry<?, ?>) property).getValue());
+            }
+            return encode(properties, depth);
+        }
+        return Boolean.TRUE.equals(WebArgument.JSON.read(node, "isArray"))
+                ? join(
+                        "l",
+                        StreamSupport.stream(((Iterable<?>) node).spliterator(), false)
+                                .map(element -> encode(element, depth + 1)))
+                : text(node.toString());
     }
 
     private static String join(String kind, Stream<String> parts) {
@@ -110,33 +186,19 @@ final class Digest {
     }
 
     /** Omits null fields, so that a release can add an optional one. */
-    private static String fields(Object value, int depth) {
-        Class<?> type = value.getClass();
-        if (declaringEquals(type) == Object.class) {
-            throw refused(value, "does not override equals(), so its content may not identify it");
+    private String fields(Object value, int depth) {
+        DigestedFields content = DigestedFields.of(value.getClass());
+        String problem = content.problem();
+        if (problem != null || !(acceptsWebArguments || content.definesEquality())) {
+            throw refused(value, Objects.requireNonNullElse(problem, "is not accepted in the first pass"));
         }
-        List<Field> fields = new ArrayList<>();
-        ReflectionUtils.doWithFields(
-                type,
-                fields::add,
-                field -> !field.isSynthetic() && (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0);
-        if (fields.isEmpty() || !fields.stream().allMatch(Field::trySetAccessible)) {
-            throw refused(value, "has no fields, or fields that cannot be read");
-        }
+        List<Field> fields = content.fields();
         return join(
                 "o",
                 fields.stream()
                         .filter(field -> ReflectionUtils.getField(field, value) != null)
                         .map(field -> text(field.getName()) + encode(ReflectionUtils.getField(field, value), depth + 1))
                         .sorted());
-    }
-
-    private static Class<?> declaringEquals(Class<?> type) {
-        try {
-            return type.getMethod("equals", Object.class).getDeclaringClass();
-        } catch (NoSuchMethodException notFoundInANativeImage) {
-            return Object.class;
-        }
     }
 
     private static IllegalArgumentException refused(Object value, String problem) {

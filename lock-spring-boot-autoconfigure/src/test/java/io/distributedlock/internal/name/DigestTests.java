@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import java.io.InputStream;
 import java.math.BigDecimal;
+import java.net.URI;
+import java.security.Principal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,6 +17,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.mock.web.MockHttpSession;
+import org.springframework.mock.web.MockMultipartFile;
+import org.springframework.ui.ExtendedModelMap;
+import tools.jackson.databind.json.JsonMapper;
 
 class DigestTests {
 
@@ -28,6 +35,42 @@ class DigestTests {
     @Test
     void textNeverChanges() {
         assertThat(Digest.of(new Object[] {7, new Order("a", 2)})).isEqualTo("4ad6fc51f79e15217b56def7ca4e874a");
+    }
+
+    record Login(String name, int session) implements Principal {
+
+        @Override
+        public String getName() {
+            return name;
+        }
+    }
+
+    /** These have had a digest of their entries and fields since before they were known as arguments of controllers. */
+    @Test
+    void modelAndPrincipalKeepTheirText() {
+        assertThat(Digest.of(List.of(new ExtendedModelMap().addAttribute("a", 1))))
+                .isEqualTo(Digest.of(List.of(Map.of("a", 1))));
+        assertThat(Digest.of(new Login("ann", 1))).isNotEqualTo(Digest.of(new Login("ann", 2)));
+    }
+
+    /** The first half of the SHA-256 of {@code l(-3:ann5:urn:au(5:a.csv4bf5122f344554c53bde2ebb8cd2b7e3)m(1:al(1:13:"b")))}. */
+    @Test
+    void textOfWebArgumentsNeverChanges() {
+        List<Object> arguments = List.of(
+                new MockHttpSession(),
+                new Login("ann", 1),
+                URI.create("urn:a"),
+                new MockMultipartFile("file", "a.csv", null, new byte[] {1}),
+                new JsonMapper().readTree("{\"a\": [1, \"b\"]}"));
+
+        assertThat(Digest.of(arguments)).isEqualTo("f4ab39ed835cad55932845b48f244282");
+    }
+
+    @Test
+    void requestAloneIsRefused() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Digest.of(new MockHttpServletRequest()))
+                .withMessageContaining("the same for all requests");
     }
 
     @Test
