@@ -1,6 +1,7 @@
 package smoke;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.Lease;
@@ -10,14 +11,26 @@ import io.distributedlock.autoconfigure.LockAutoConfiguration;
 import io.distributedlock.autoconfigure.RedisLockAutoConfiguration;
 import io.distributedlock.spi.LockBackend;
 import java.io.IOException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
+import org.redisson.config.SingleServerConfig;
+import org.redisson.config.SslVerificationMode;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.util.ReflectionUtils;
 
 /** Locks use the server of the application's Redisson client. */
 class RedissonSettingsTests {
@@ -94,6 +107,59 @@ class RedissonSettingsTests {
                 .withPropertyValues("lock.redis.url=redis://127.0.0.1:2")
                 .run(context -> assertThat(context.getBean(LockBackend.class).description())
                         .contains("redis://127.0.0.1:2"));
+    }
+
+    @Test
+    void verificationModeOfTheServersConfigurationApplies(@TempDir Path directory) throws Exception {
+        Path key = directory.resolve("key.pem");
+        Path certificate = directory.resolve("certificate.pem");
+        Process openssl = new ProcessBuilder(
+                        "openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=other",
+                        "-keyout", key.toString(), "-out", certificate.toString())
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        assertThat(openssl.waitFor()).isZero();
+        int port = Redis.freePort();
+        try (Redis server = Redis.server("tls-port %d\ntls-cert-file %s\ntls-key-file %s\ntls-auth-clients no"
+                .formatted(port, certificate, key))) {
+            Function<SslVerificationMode, ApplicationContextRunner> with =
+                    mode -> application(config -> config.useSingleServer()
+                            .setAddress("rediss://127.0.0.1:" + port)
+                            .setPassword(Redis.PASSWORD)
+                            .setSslVerificationMode(mode));
+
+            assertLockIn(server, 0, with.apply(SslVerificationMode.NONE));
+            for (SslVerificationMode mode : List.of(SslVerificationMode.CA_ONLY, SslVerificationMode.STRICT)) {
+                assertThatThrownBy(() -> assertLockIn(server, 0, with.apply(mode)))
+                        .as("a self-signed certificate with %s", mode)
+                        .hasStackTraceContaining("SSLHandshakeException");
+            }
+        }
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void nameMapperWithoutANamespaceCausesAWarningWithTheLineToAdd(CapturedOutput output) {
+        ApplicationContextRunner staging = application(config -> prefixNames(
+                config.useSingleServer().setAddress("redis://127.0.0.1:1")));
+
+        application(config -> config.useSingleServer().setAddress("redis://127.0.0.1:1"))
+                .run(context -> assertThat(context).hasNotFailed());
+        staging.withPropertyValues("lock.namespace=staging:shop")
+                .run(context -> assertThat(context).hasNotFailed());
+        assertThat(output).doesNotContain("has a NameMapper");
+
+        staging.run(context -> assertThat(output).containsOnlyOnce("add lock.namespace=staging:shop"));
+    }
+
+    /** Redisson 3 and 4 have the interface in different packages. */
+    private static void prefixNames(SingleServerConfig server) {
+        Method setter = ReflectionUtils.findMethod(SingleServerConfig.class, "setNameMapper", (Class<?>[]) null);
+        Object mapper = Proxy.newProxyInstance(
+                Config.class.getClassLoader(),
+                setter.getParameterTypes(),
+                (proxy, method, arguments) -> "staging:" + arguments[0]);
+        ReflectionUtils.invokeMethod(setter, server, mapper);
     }
 
     @Test

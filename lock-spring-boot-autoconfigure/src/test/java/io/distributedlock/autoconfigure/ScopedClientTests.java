@@ -52,7 +52,7 @@ class ScopedClientTests {
                         new LockClientResolver(context.getBeanFactory(), context.getEnvironment(), "lock.redis.url"),
                         new ConnectionFactoryAdapter(),
                         Optional::empty)
-                .find());
+                .find(null));
 
         assertThat(output)
                 .contains("The bean 'redis', which is the client for the locks, is scoped")

@@ -1,5 +1,6 @@
 package io.distributedlock.internal.client;
 
+import io.distributedlock.Printable;
 import io.distributedlock.internal.diagnostics.InvalidLockConfigurationException;
 import io.distributedlock.redis.RedisLockBackend;
 import io.lettuce.core.RedisCredentials;
@@ -11,6 +12,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.util.ClassUtils;
@@ -21,6 +24,8 @@ import org.springframework.util.ReflectionUtils;
  * Redisson 3 and 4 declare them in different classes.
  */
 public final class RedissonSettings {
+
+    private static final Logger log = LoggerFactory.getLogger(RedissonSettings.class);
 
     static final String CLIENT = "org.redisson.api.RedissonClient";
 
@@ -48,6 +53,8 @@ public final class RedissonSettings {
     public static void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
         Stream.of(
                         "Redisson",
+                        "api.NameMapper",
+                        "config.NameMapper",
                         "config.Config",
                         "config.BaseConfig",
                         "config.SingleServerConfig",
@@ -152,7 +159,11 @@ public final class RedissonSettings {
     }
 
     private SslVerifyMode verification() {
-        Object mode = setting("SslVerificationMode");
+        // The default at the top of Redisson 4's configuration is STRICT, not null.
+        Object general = call(config, "getSslVerificationMode");
+        Object mode = general == null || general.toString().equals("STRICT")
+                ? call(servers, "getSslVerificationMode")
+                : general;
         if (mode == null) {
             return Boolean.FALSE.equals(call(servers, "isSslEnableEndpointIdentification"))
                     ? SslVerifyMode.CA
@@ -166,13 +177,43 @@ public final class RedissonSettings {
     }
 
     private void requireDefault(String name) {
+        if (custom(name) != null) {
+            throw refused(
+                    "its own " + name,
+                    "Set lock.redis.url, or define a Lettuce RedisClient bean and mark it with @LockClient");
+        }
+    }
+
+    /** Returns the application's own implementation of a setting; {@code null} if Redisson uses its default. */
+    private @Nullable Object custom(String name) {
         for (Object part : List.of(config, servers)) {
             Object value = call(part, "get" + name);
             if (value != null && !value.getClass().getSimpleName().equals("Default" + name)) {
-                throw refused(
-                        "its own " + name,
-                        "Set lock.redis.url, or define a Lettuce RedisClient bean and mark it with @LockClient");
+                return value;
             }
+        }
+        return null;
+    }
+
+    /**
+     * Warns if a {@code NameMapper} separates Redisson's keys from those of other environments, because it does not apply to the locks.
+     *
+     * @param namespace the namespace that the locks have by default
+     */
+    void warnAboutNameMapper(String namespace) {
+        Object mapper = custom("NameMapper");
+        if (mapper != null) {
+            Method map = ClassUtils.getMethod(mapper.getClass(), "map", String.class);
+            Object mapped = ReflectionUtils.invokeMethod(
+                    ClassUtils.getInterfaceMethodIfPossible(map, mapper.getClass()), mapper, namespace);
+            log.warn(
+                    "The Redisson client '{}' has a NameMapper, which does not apply to the locks: all environments on this Redis share"
+                            + " those of the namespace '{}'. To separate them, add lock.namespace={} while no instance is running, because it renames the locks."
+                            + " To keep sharing them, add lock.namespace={}",
+                    bean,
+                    namespace,
+                    Printable.of(String.valueOf(mapped)),
+                    namespace);
         }
     }
 
