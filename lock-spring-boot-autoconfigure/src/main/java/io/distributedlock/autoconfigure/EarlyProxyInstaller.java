@@ -13,23 +13,21 @@ import org.springframework.beans.factory.support.RootBeanDefinition;
  */
 final class EarlyProxyInstaller implements BeanDefinitionRegistryPostProcessor {
 
-    private static final String PROXIES = "distributedLockEarlyProxies";
-
     @Override
     public void postProcessBeanDefinitionRegistry(BeanDefinitionRegistry registry) {
-        if (registry.containsBeanDefinition(PROXIES)) {
+        if (registry.containsBeanDefinition(EarlyProxies.BEAN)) {
             return; // generated ahead of time
         }
-        registry.registerBeanDefinition(PROXIES, infrastructure(EarlyProxies.class));
+        registry.registerBeanDefinition(EarlyProxies.BEAN, infrastructure(EarlyProxies.class));
         RootBeanDefinition restorer = infrastructure(EarlyProxies.Restorer.class);
-        restorer.getConstructorArgumentValues().addIndexedArgumentValue(0, new RuntimeBeanReference(PROXIES));
+        restorer.getConstructorArgumentValues().addIndexedArgumentValue(0, new RuntimeBeanReference(EarlyProxies.BEAN));
         registry.registerBeanDefinition("distributedLockEarlyProxyRestorer", restorer);
     }
 
     private static RootBeanDefinition infrastructure(Class<?> type) {
         RootBeanDefinition definition = new RootBeanDefinition(type);
         definition.setRole(BeanDefinition.ROLE_INFRASTRUCTURE);
-        definition.setAutowireMode(RootBeanDefinition.AUTOWIRE_CONSTRUCTOR);
+
         return definition;
     }
 }

@@ -6,36 +6,39 @@ import io.distributedlock.internal.lifecycle.TaskShutdown;
 import io.distributedlock.observe.LeaseEventPublisher;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 
 /** What every engine bean gets, whoever has built it: transactions, listeners, the fencing epoch and the shutdown. */
 @Configuration(proxyBeanMethods = false)
-class EngineConfiguration {
+@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+class EngineConfiguration extends EarlyConfiguration {
 
     @Bean
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-    static EngineConnector distributedLockEngineConnector(
-            ConfigurableListableBeanFactory beans,
-            ObjectProvider<LockListener> listeners,
-            ObjectProvider<EngineConnector.Transactions> transactions,
-            Environment environment) {
-        return new EngineConnector(beans, listeners, transactions, epoch(environment));
+    EngineConnector distributedLockEngineConnector(
+            ObjectProvider<LockListener> listeners, ObjectProvider<EngineConnector.Transactions> transactions) {
+        return new EngineConnector(beans(), listeners, transactions, epoch());
     }
 
     @Bean
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-    static EpochPostProcessor distributedLockEpochPostProcessor(Environment environment) {
-        return new EpochPostProcessor(epoch(environment));
+    EpochPostProcessor distributedLockEpochPostProcessor() {
+        return new EpochPostProcessor(epoch());
     }
 
+    /** A fallback, so that an application can inject its own listener by type. */
     @Bean
+    @Fallback
+    @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     LeaseEventPublisher distributedLockEvents(ApplicationEventPublisher publisher) {
         return new LeaseEventPublisher(publisher);
     }
@@ -47,9 +50,9 @@ class EngineConfiguration {
     }
 
     /** Post-processors are created before {@link LockProperties}, which fails the startup if the value is invalid. */
-    private static int epoch(Environment environment) {
+    private int epoch() {
         try {
-            return Binder.get(environment)
+            return Binder.get(environment())
                     .bind("lock.fencing.epoch", Integer.class)
                     .orElse(0);
         } catch (BindException reportedLater) {

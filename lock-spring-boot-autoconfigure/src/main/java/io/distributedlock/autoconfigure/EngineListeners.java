@@ -7,6 +7,7 @@ import io.distributedlock.internal.lease.EngineWiring;
 import io.distributedlock.observe.LeaseEventPublisher;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.BeanCurrentlyInCreationException;
 import org.springframework.beans.factory.BeanFactoryUtils;
@@ -22,6 +23,9 @@ import org.springframework.util.ClassUtils;
  * initialization. A listener that itself needs an engine is added once all singletons exist.
  */
 final class EngineListeners {
+
+    /** The name of our listener that is hidden from injection points. */
+    static final String STALE_ENTITIES = "distributedLockStaleEntityWarning";
 
     /** An injection point without qualifiers, for asking Spring which listeners it would inject. */
     private static final DependencyDescriptor UNQUALIFIED = new DependencyDescriptor(
@@ -43,7 +47,10 @@ final class EngineListeners {
 
     /** Creates all listeners, also lazy ones. */
     void complete() {
-        known = provider.orderedStream().distinct().toList();
+        Stream<LockListener> hidden = beans.containsBean(STALE_ENTITIES)
+                ? Stream.of(beans.getBean(STALE_ENTITIES, LockListener.class))
+                : Stream.empty();
+        known = Stream.concat(provider.orderedStream(), hidden).distinct().toList();
         complete = true;
     }
 
@@ -73,7 +80,7 @@ final class EngineListeners {
         for (String name : BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, LockListener.class)) {
             try {
                 if (!beans.isCurrentlyInCreation(name)
-                        && beans.isAutowireCandidate(name, UNQUALIFIED)
+                        && (name.equals(STALE_ENTITIES) || beans.isAutowireCandidate(name, UNQUALIFIED))
                         && beans.getBean(name) instanceof LockListener listener) {
                     created.add(listener);
                 }

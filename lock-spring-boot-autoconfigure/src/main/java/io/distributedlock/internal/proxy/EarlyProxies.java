@@ -2,10 +2,13 @@ package io.distributedlock.internal.proxy;
 
 import io.distributedlock.aop.declaration.LockedMethods;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.beans.factory.support.MergedBeanDefinitionPostProcessor;
@@ -16,11 +19,14 @@ import org.springframework.core.Ordered;
  * Gives post-processors the proxy of a locked bean that is part of a circular reference. Spring creates that proxy early
  * and then gives them the bean itself, so scheduled tasks and message listeners would call it without its locks.
  */
-public final class EarlyProxies implements SmartInstantiationAwareBeanPostProcessor, Ordered {
+public final class EarlyProxies implements SmartInstantiationAwareBeanPostProcessor, BeanFactoryAware, Ordered {
+
+    /** The name of the bean. */
+    public static final String BEAN = "distributedLockEarlyProxies";
 
     private record Substitution(Object bean, Object proxy) {}
 
-    private final ConfigurableListableBeanFactory beans;
+    private @Nullable ConfigurableListableBeanFactory beans;
 
     /** The names of the locked beans that have an early reference and are not initialized yet. */
     private final Set<String> exposed = ConcurrentHashMap.newKeySet();
@@ -29,8 +35,16 @@ public final class EarlyProxies implements SmartInstantiationAwareBeanPostProces
     private final Map<String, Substitution> substituted = new ConcurrentHashMap<>();
 
     /** Creates the post-processor, which works only together with a {@link Restorer}. */
-    public EarlyProxies(ConfigurableListableBeanFactory beans) {
-        this.beans = beans;
+    public EarlyProxies() {}
+
+    @Override
+    public void setBeanFactory(BeanFactory beanFactory) {
+        beans = (ConfigurableListableBeanFactory) beanFactory;
+    }
+
+    /** Whether post-processors are being given the proxy of a bean, where Spring would give them the bean itself. */
+    public boolean isSubstituted(String name) {
+        return substituted.containsKey(name);
     }
 
     /** Runs directly after the auto-proxy creator, where other beans get their proxy. */
@@ -52,7 +66,7 @@ public final class EarlyProxies implements SmartInstantiationAwareBeanPostProces
         if (!exposed.contains(name)) {
             return bean;
         }
-        Object early = beans.getSingleton(name);
+        Object early = Objects.requireNonNull(beans).getSingleton(name);
         if (early == null || !leadsTo(early, bean)) {
             return bean;
         }

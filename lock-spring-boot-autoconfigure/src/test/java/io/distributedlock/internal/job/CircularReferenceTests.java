@@ -98,6 +98,67 @@ class CircularReferenceTests extends SpringJobFixture {
         });
     }
 
+    interface Reports {
+
+        void send();
+    }
+
+    abstract static class LockedReports extends Recording implements Reports {
+
+        @Autowired
+        ObjectProvider<LockManager> locks;
+
+        @Autowired
+        Reports self;
+
+        @Override
+        @DistributedLock("report")
+        public void send() {
+            seen.all.add(locks.getObject().held().isEmpty() ? "unlocked" : "locked");
+        }
+    }
+
+    static class PrivateTimer extends LockedReports {
+
+        @Scheduled(cron = "0 0 * * * *")
+        @SuppressWarnings("UnusedMethod") // Spring calls it
+        private void tick() {
+            self.send();
+        }
+    }
+
+    static class FinalTimer extends LockedReports {
+
+        @Scheduled(cron = "0 0 * * * *")
+        public final void tick() {
+            self.send();
+        }
+    }
+
+    static class PublicTimer extends LockedReports {
+
+        @Scheduled(cron = "0 0 * * * *")
+        public void tick() {
+            self.send();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {PrivateTimer.class, FinalTimer.class, PublicTimer.class})
+    void timerThatTheProxyCannotForwardRunsOnTheBean(Class<?> timer) {
+        for (boolean classProxies : new boolean[] {true, false}) {
+            seen.all.clear();
+            application(timer)
+                    .withAllowCircularReferences(true)
+                    .withPropertyValues("spring.aop.proxy-target-class=" + classProxies)
+                    .run(application -> {
+                        fireAt(DUE, application);
+
+                        assertThat(seen.all).containsExactly("locked");
+                    });
+        }
+    }
+
     static class InjectsItself extends Recording {
 
         @Autowired
