@@ -11,9 +11,14 @@
     <artifactId>differential</artifactId>
 
     <name>Differential test</name>
-    <description>Starts applications that lock nothing, with and without the starter, and compares their beans.</description>
+    <description>Starts applications with and without the starter, and compares their beans.</description>
 
     <dependencies>
+        <dependency>
+            <groupId>io.distributedlock</groupId>
+            <artifactId>lock-spring-boot-starter</artifactId>
+            <scope>test</scope>
+        </dependency>
         <dependency>
             <groupId>smoke</groupId>
             <artifactId>worker-application</artifactId>
