@@ -14,7 +14,8 @@ class ServerProcessTests {
         ServerProcess server = new ServerProcess("dying") {
             @Override
             ProcessBuilder program() {
-                return new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "--unknown-option");
+                return new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(), "--unknown-option");
             }
 
             @Override
@@ -22,7 +23,8 @@ class ServerProcessTests {
                 return true;
             }
         };
-        Path kept = Path.of("target", "surefire-reports", server.directory.path().getFileName() + ".log");
+        Path kept =
+                Path.of("target", "surefire-reports", server.directory.path().getFileName() + ".log");
         server.launch();
         server.running().onExit().join();
 
