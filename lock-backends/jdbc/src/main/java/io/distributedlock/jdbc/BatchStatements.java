@@ -96,6 +96,13 @@ final class BatchStatements {
 
     /** Rows are matched by position, because the table's collation decides which names are equal. */
     List<Stored> read(List<String> names) throws SQLException {
+        if (dialect == SqlDialect.PLAIN) {
+            List<Stored> records = new ArrayList<>();
+            for (String name : names) {
+                records.add(table.read(prefix + name));
+            }
+            return records;
+        }
         if (dialect == SqlDialect.POSTGRESQL) {
             PreparedStatement read = table.prepare(POSTGRES_READ);
             read.setArray(1, array("text", names, name -> prefix + name));
@@ -127,7 +134,7 @@ final class BatchStatements {
         return switch (dialect) {
             case POSTGRESQL -> upsert(writes);
             case MARIADB, MYSQL -> updateAndInsert(writes);
-            case H2 -> oneByOne(writes); // its commits do not wait for the disk
+            case H2, PLAIN -> oneByOne(writes); // the commits of H2 do not wait for the disk
         };
     }
 

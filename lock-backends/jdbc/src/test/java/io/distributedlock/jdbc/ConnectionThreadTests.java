@@ -14,7 +14,8 @@ class ConnectionThreadTests {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    private final ConnectionThread thread = new ConnectionThread(new ConnectionSource(database()), "distributed_lock");
+    private final ConnectionThread thread =
+            new ConnectionThread(new ConnectionSource(database()), "distributed_lock", new PlainTables(null));
 
     private static JdbcDataSource database() {
         JdbcDataSource database = new JdbcDataSource();

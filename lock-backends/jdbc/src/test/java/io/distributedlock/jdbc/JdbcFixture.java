@@ -13,20 +13,31 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import javax.sql.DataSource;
 
 /** Two clients of a database, in a dedicated namespace. */
 class JdbcFixture implements BackendFixture {
 
-    private final String namespace = "test-" + UUID.randomUUID();
+    private final String namespace;
     private final Replies replies = new Replies();
     private final TestDatabase database;
     private final LockBackend one;
     private final LockBackend two;
 
     JdbcFixture(TestDatabase database) {
+        this(database, "test-" + UUID.randomUUID());
+    }
+
+    private JdbcFixture(TestDatabase database, String namespace) {
+        this(database, namespace, connections -> new JdbcLockBackend(connections, namespace, TestDatabase.TABLE));
+    }
+
+    JdbcFixture(TestDatabase database, String namespace, Function<DataSource, LockBackend> backends) {
         this.database = database;
-        this.one = new JdbcLockBackend(replies.of(database), namespace, TestDatabase.TABLE);
-        this.two = new JdbcLockBackend(database, namespace, TestDatabase.TABLE);
+        this.namespace = namespace;
+        this.one = backends.apply(replies.of(database));
+        this.two = backends.apply(database);
     }
 
     @Override
@@ -67,15 +78,19 @@ class JdbcFixture implements BackendFixture {
     public Optional<AutoCloseable> holdAsLaterVersion(String name) throws SQLException {
         long now = System.currentTimeMillis() * 1_000;
         String holder = "later u7 1 %d %d 3000 0 lock_later shop&host&main".formatted(now, now + 3_000_000);
-        try (Connection connection = database.getConnection();
-                PreparedStatement row = connection.prepareStatement(
-                        "insert into distributed_lock (name, version, written, queue) values (?, 1, ?, ?)")) {
-            row.setString(1, namespace + ":" + name);
-            row.setLong(2, now);
-            row.setString(3, now + "\n" + holder);
-            row.executeUpdate();
-        }
+        insert(namespace + ":" + name, now, now + "\n" + holder);
         return Optional.of(() -> expire(name));
+    }
+
+    void insert(String row, long written, String queue) throws SQLException {
+        try (Connection connection = database.getConnection();
+                PreparedStatement insert = connection.prepareStatement(
+                        "insert into distributed_lock (name, version, written, queue) values (?, 1, ?, ?)")) {
+            insert.setString(1, row);
+            insert.setLong(2, written);
+            insert.setString(3, queue);
+            insert.executeUpdate();
+        }
     }
 
     @Override

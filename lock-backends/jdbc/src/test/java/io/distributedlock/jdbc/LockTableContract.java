@@ -80,7 +80,7 @@ abstract class LockTableContract {
     @Test
     void columnThatMergesNamesIsDetected() throws SQLException {
         List<String> types = switch (one.dialect()) {
-            case H2 -> List.of("varchar_ignorecase(700)");
+            case H2, PLAIN -> List.of("varchar_ignorecase(700)");
             case POSTGRESQL -> List.of("char(700)");
             case MYSQL, MARIADB ->
                 List.of("varchar(700) collate utf8mb4_general_ci", "varchar(700) collate utf8mb4_bin");

@@ -1,0 +1,165 @@
+package io.distributedlock.jdbc;
+
+import io.distributedlock.internal.Environment;
+import io.distributedlock.spi.queue.QueueBackend.Stored;
+import io.distributedlock.spi.queue.QueueBackend.Write;
+import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/** Verifies on the application's own database what the plain dialect relies on. No lock is granted until it has passed. */
+final class PlainCheck {
+
+    /** How the names of its rows start. No lock has such a row, because a namespace's percent signs are encoded. */
+    static final String ROW = "%check:";
+
+    /** Less than the offset of any time zone. */
+    private static final Duration MAX_DIFFERENCE = Duration.ofMinutes(10);
+
+    /** The coarsest clock that is accepted. */
+    private static final Duration RESOLUTION = Duration.ofMillis(50);
+
+    private record ZoneStatements(String change, String reset) {}
+
+    /** Those of standard SQL, Firebird 4, Oracle and MySQL. The sessions of other databases have no zone. */
+    private static final List<ZoneStatements> ZONES = List.of(
+            new ZoneStatements("set time zone interval '+09:00' hour to minute", "set time zone local"),
+            new ZoneStatements("set time zone '+09:00'", "set time zone local"),
+            new ZoneStatements("alter session set time_zone = '+09:00'", "alter session set time_zone = local"),
+            new ZoneStatements("set time_zone = '+09:00'", "set time_zone = default"));
+
+    private final PlainTable table;
+    private final String fixClock;
+    private final String fixTable;
+
+    PlainCheck(PlainTable table) {
+        this.table = table;
+        this.fixClock = "Set lock.jdbc.dialect to a query that returns the current time in UTC";
+        this.fixTable =
+                "Create table '%s' with %s, which is on the classpath, or set lock.jdbc.initialize-schema=always"
+                        .formatted(table.name(), table.script());
+    }
+
+    /**
+     * @throws IllegalStateException with the fix, if the database does not behave as required
+     * @throws SQLException if the connection broke, or the database is slow or read-only
+     */
+    void run() throws SQLException {
+        require(
+                "its table cannot be read",
+                fixTable + ". The user needs select, insert, update and delete",
+                () -> table.read(ROW).version() == 0);
+        checkClock("");
+        require(
+                "the clock of '%s' does not advance every %d ms"
+                        .formatted(table.sql().clock(), RESOLUTION.toMillis()),
+                fixClock,
+                this::advancesTwice);
+        for (ZoneStatements zone : ZONES) {
+            if (accepts(zone.change)) {
+                try {
+                    checkClock(" in a session with another time zone");
+                } finally {
+                    accepts(zone.reset);
+                }
+                break;
+            }
+        }
+        checkWrites(ROW + Environment.SYSTEM.newId());
+    }
+
+    private void checkClock(String where) throws SQLException {
+        require(
+                "the query '%s' does not return the time in UTC%s, or this machine's clock is more than %d minutes off"
+                        .formatted(table.sql().clock(), where, MAX_DIFFERENCE.toMinutes()),
+                fixClock,
+                () -> Math.abs(table.now() / 1000 - Environment.SYSTEM.wallMillis()) < MAX_DIFFERENCE.toMillis());
+    }
+
+    /** A coarse clock may tick once by chance. */
+    private boolean advancesTwice() throws SQLException {
+        if (!advances()) {
+            return false;
+        }
+        return advances();
+    }
+
+    private boolean advances() throws SQLException {
+        long before = table.now();
+        long end = System.nanoTime() + RESOLUTION.toNanos();
+        boolean isLate;
+        do {
+            isLate = System.nanoTime() - end > 0;
+            if (table.now() > before) {
+                return true;
+            }
+            Environment.SYSTEM.park(1_000_000);
+        } while (!isLate);
+        return false;
+    }
+
+    private void checkWrites(String row) throws SQLException {
+        long version = Long.MAX_VALUE - 1; // fails with a column that rounds
+        String largest = "0 1\n".repeat(table.sql().maxRecord() / 4 - 1) + "end ";
+        require(
+                "a row cannot be inserted",
+                fixTable,
+                () -> write(row, 0, version, "").isPresent());
+        try {
+            require(
+                    "a duplicate key is not recognised",
+                    fixTable,
+                    () -> write(row, 0, 1, "").isEmpty());
+            require(
+                    "an update with a stale version changes a row",
+                    fixTable,
+                    () -> write(row, version - 1, 1, "").isEmpty());
+            require("a record of %d characters does not come back whole".formatted(largest.length()), fixTable, () -> {
+                OptionalLong written = write(row, version, 2, largest);
+                Stored stored = table.read(row);
+                return stored.queue().equals(largest) && written.equals(OptionalLong.of(stored.written()));
+            });
+        } finally {
+            table.delete(row);
+        }
+    }
+
+    private OptionalLong write(String row, long expected, long version, String queue) throws SQLException {
+        return table.write("", new Write(row, expected, version, queue));
+    }
+
+    private boolean accepts(String sql) {
+        try (Statement statement = table.connection().createStatement()) {
+            statement.execute(sql);
+            return true;
+        } catch (SQLException anotherDatabase) {
+            return false;
+        }
+    }
+
+    private void require(String problem, String fix, LockTable.Execution<Boolean> holds) throws SQLException {
+        try {
+            if (!holds.run()) {
+                throw failed(problem, fix, null);
+            }
+        } catch (SQLException e) {
+            if (e instanceof SQLTimeoutException
+                    || SqlFailures.isReadOnly(e)
+                    || SqlFailures.isRolledBack(e)
+                    || !table.connection().isValid(1)) {
+                throw e;
+            }
+            throw failed(problem, fix, e);
+        }
+    }
+
+    /** Has no cause, so that nothing takes it for an outage. */
+    private static IllegalStateException failed(String problem, String fix, @Nullable SQLException error) {
+        return new IllegalStateException("The database cannot keep locks: %s%s. %s"
+                .formatted(problem, error == null ? "" : " (" + error.getMessage() + ")", fix));
+    }
+}

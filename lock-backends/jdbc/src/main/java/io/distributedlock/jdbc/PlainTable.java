@@ -1,0 +1,177 @@
+package io.distributedlock.jdbc;
+
+import io.distributedlock.spi.queue.QueueBackend.Stored;
+import io.distributedlock.spi.queue.QueueBackend.Write;
+import io.distributedlock.spi.support.PlainSql;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.Calendar;
+import java.util.GregorianCalendar;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TimeZone;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * The lock table in SQL that every database has (ADR 0042). A write stores a reading of the clock that was taken just before it. That is
+ * safe, because the holder counts its lease from an even earlier moment.
+ */
+final class PlainTable extends LockTable {
+
+    /** No portable statement skips a row that another transaction has locked. */
+    private static final int TIMEOUT_SECONDS = 2;
+
+    private final PlainSql sql;
+    private final Calendar utc = new GregorianCalendar(TimeZone.getTimeZone(ZoneOffset.UTC));
+
+    PlainTable(Connection connection, PlainSql sql, String table) {
+        super(connection, SqlDialect.PLAIN, table, false);
+        this.sql = sql;
+    }
+
+    PlainSql sql() {
+        return sql;
+    }
+
+    @Override
+    String script() {
+        return "io/distributedlock/jdbc/schema-%s.sql".formatted(sql.name());
+    }
+
+    /** Returns the database's time, in microseconds. */
+    long now() throws SQLException {
+        try (ResultSet time = prepare("%2$s", sql.clock()).executeQuery()) {
+            Object value = time.next() ? time.getObject(1) : null;
+            if (value == null) {
+                throw new SQLException("The query returned no time");
+            }
+            return value instanceof Number micros
+                    ? micros.longValue()
+                    : ChronoUnit.MICROS.between(
+                            Instant.EPOCH, time.getTimestamp(1, utc).toInstant());
+        }
+    }
+
+    @Override
+    Stored read(String row) throws SQLException {
+        PreparedStatement read =
+                bound("select lock_version, claims, written from %1$s where id = ?", PlainSql.keyOf(row));
+        Stored stored;
+        try (ResultSet found = read.executeQuery()) {
+            if (!found.next()) {
+                return new Stored(0, "", 0, 0);
+            }
+            stored = stored(found, 0);
+        }
+        return new Stored(stored.version(), stored.queue(), stored.written(), now());
+    }
+
+    /** Oracle stores an empty string as null. */
+    private static Stored stored(ResultSet row, long now) throws SQLException {
+        return new Stored(row.getLong(1), Objects.requireNonNullElse(row.getString(2), ""), row.getLong(3), now);
+    }
+
+    @Override
+    OptionalLong write(String prefix, Write write) throws SQLException {
+        if (write.queue().length() > sql.maxRecord()) {
+            throw new SQLException(
+                    "The record of the lock has %d characters, but table '%s' holds %d. Use fewer permits, readers or instances for one lock"
+                            .formatted(write.queue().length(), name(), sql.maxRecord()),
+                    "22001");
+        }
+        String row = prefix + write.name();
+        long now = now();
+        PreparedStatement statement = write.expected() == 0
+                ? bound(
+                        "insert into %1$s (id, lock_name, lock_version, written, claims) values (?, ?, ?, ?, ?)",
+                        PlainSql.keyOf(row), PlainSql.readable(row), write.version(), now, write.queue())
+                : bound(
+                        "update %1$s set lock_version = ?, written = ?, claims = ? where id = ? and lock_version = ?",
+                        write.version(), now, write.queue(), PlainSql.keyOf(row), write.expected());
+        try {
+            return commit(statement, statement::executeUpdate) == 1 ? OptionalLong.of(now) : OptionalLong.empty();
+        } catch (SQLException e) {
+            if (SqlFailures.isDuplicate(e)) {
+                return OptionalLong.empty();
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    boolean confirm(String row, Stored stored) throws SQLException {
+        PreparedStatement update = bound(
+                "update %1$s set lock_version = ? where id = ? and lock_version = ?",
+                ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE), PlainSql.keyOf(row), stored.version());
+        return commit(update, update::executeUpdate) > 0;
+    }
+
+    @Override
+    void delete(String row) throws SQLException {
+        bound("delete from %1$s where id = ?", PlainSql.keyOf(row)).executeUpdate();
+    }
+
+    @Override
+    Optional<String> deleteFree(Duration unusedFor, String after) throws SQLException {
+        long now = now();
+        PreparedStatement find = bound(
+                "select lock_version, claims, written, id, lock_name from %1$s where id > ? and written < ? order by id",
+                after.isEmpty() ? "0" : after, now - unusedFor.toNanos() / 1000);
+        find.setMaxRows(TableCleanup.BATCH);
+        Map<String, Long> free = new HashMap<>();
+        String last = after;
+        int count = 0;
+        try (ResultSet rows = find.executeQuery()) {
+            for (; rows.next(); count++) {
+                Stored stored = stored(rows, now);
+                last = rows.getString(4);
+                if (rows.getString(5).startsWith(PlainCheck.ROW) || stored.isFree()) {
+                    free.put(last, stored.version());
+                }
+            }
+        }
+        for (Map.Entry<String, Long> row : free.entrySet()) {
+            bound("delete from %1$s where id = ? and lock_version = ?", row.getKey(), row.getValue())
+                    .executeUpdate();
+        }
+        return count < TableCleanup.BATCH ? Optional.empty() : Optional.of(last);
+    }
+
+    /** No portable query tells. */
+    @Override
+    boolean mayLoseCommits() {
+        return false;
+    }
+
+    @Override
+    boolean mergesNames() {
+        return false;
+    }
+
+    @Override
+    PreparedStatement limited(PreparedStatement statement) throws SQLException {
+        statement.setQueryTimeout(TIMEOUT_SECONDS);
+        return statement;
+    }
+
+    private PreparedStatement bound(String text, Object... values) throws SQLException {
+        PreparedStatement statement = prepare(text);
+        for (int i = 0; i < values.length; i++) {
+            if (values[i] instanceof Long number) {
+                statement.setLong(i + 1, number);
+            } else {
+                statement.setString(i + 1, (String) values[i]);
+            }
+        }
+        return statement;
+    }
+}

@@ -1,0 +1,9 @@
+-- One row per lock, with its holders and waiters. The table name must match lock.jdbc.table.
+-- For a database without a script of its own. Replace the types that it lacks.
+create table distributed_lock (
+    id char(64) not null primary key,
+    lock_name varchar(700) not null,
+    lock_version bigint not null,
+    written bigint not null,
+    claims varchar(32000)
+);

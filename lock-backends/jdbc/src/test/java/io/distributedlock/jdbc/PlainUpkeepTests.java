@@ -1,0 +1,41 @@
+package io.distributedlock.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.distributedlock.HolderInfo;
+import io.distributedlock.spi.LockClaim;
+import io.distributedlock.testserver.EmbeddedDatabase;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+@Tag("stores")
+class PlainUpkeepTests {
+
+    private static LockClaim claim(String name) {
+        return LockClaim.exclusive(name, "holder", Duration.ofMinutes(5), new HolderInfo("shop", "host", "main"));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void cleanupDeletesOnlyFreeRows(EmbeddedDatabase engine) throws Exception {
+        PlainDatabase database = PlainDatabase.on(engine);
+        try (JdbcLockBackend backend = database.backend(database.source(), "test")) {
+            backend.acquire(claim("held")).join();
+            for (int i = 0; i <= TableCleanup.BATCH; i++) {
+                backend.acquire(claim("free" + i)).join();
+                backend.release(claim("free" + i), Duration.ZERO).join();
+            }
+
+            backend.deleteUnused(Duration.ofHours(1));
+            assertThat(database.source().count(PlainDatabase.TABLE + " where lock_name like 'test:free%'"))
+                    .isEqualTo(TableCleanup.BATCH + 1);
+
+            backend.deleteUnused(Duration.ofHours(-1));
+            assertThat(database.source().count(PlainDatabase.TABLE + " where lock_name like 'test:free%'"))
+                    .isZero();
+            assertThat(backend.inspect("held").join().holders()).hasSize(1);
+        }
+    }
+}

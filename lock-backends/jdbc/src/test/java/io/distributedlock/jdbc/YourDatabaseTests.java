@@ -1,0 +1,19 @@
+package io.distributedlock.jdbc;
+
+import io.distributedlock.testkit.contract.BackendFixture;
+import io.distributedlock.testkit.contract.LockBackendContract;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/** The contract on the database of {@code jdbc.url} and {@code jdbc.dialect}. See docs/operations/other-databases.md. */
+@EnabledIfSystemProperty(
+        named = "jdbc.url",
+        matches = ".+",
+        disabledReason = "tests the database that -Djdbc.url names")
+class YourDatabaseTests extends LockBackendContract {
+
+    @Override
+    protected BackendFixture newFixture() {
+        return PlainDatabase.at(System.getProperty("jdbc.url"), System.getProperty("jdbc.dialect"))
+                .fixture();
+    }
+}

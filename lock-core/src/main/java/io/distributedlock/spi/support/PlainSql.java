@@ -1,0 +1,93 @@
+package io.distributedlock.spi.support;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.distributedlock.Printable;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the plain SQL dialect needs to know about a database (ADR 0042). The lock table and the fence share it.
+ *
+ * <p>Not for applications: public only because other packages of this library use it.
+ *
+ * @param name the value of {@code lock.jdbc.dialect}, and the suffix of the schema scripts
+ * @param detectedAs how the driver's product name starts; {@code null} for a database that is not tested, and must be chosen explicitly
+ * @param clock a query for the time: a timestamp in UTC, or microseconds since 1970
+ * @param maxRecord how many characters the record of a lock may have
+ * @hidden
+ */
+public record PlainSql(String name, @Nullable String detectedAs, String clock, int maxRecord) {
+
+    private static final int LARGE_OBJECT = 1_000_000;
+    private static final int VARCHAR = 32_000;
+
+    /** On a UTF-8 connection, Firebird accepts no longer parameter. */
+    private static final int FIREBIRD_PARAMETER = 8_000;
+
+    private static final List<PlainSql> KNOWN = List.of(
+            new PlainSql("oracle", null, "select sys_extract_utc(systimestamp) from dual", LARGE_OBJECT),
+            new PlainSql("sqlserver", null, "select sysutcdatetime()", LARGE_OBJECT),
+            new PlainSql(
+                    "db2", null, "select current_timestamp - current_timezone from sysibm.sysdummy1", LARGE_OBJECT),
+            new PlainSql("derby", "Apache Derby", "values lock_clock_millis() * 1000", LARGE_OBJECT),
+            new PlainSql("firebird", "Firebird", "select current_timestamp from rdb$database", FIREBIRD_PARAMETER),
+            new PlainSql("hsqldb", "HSQL", "values unix_millis() * 1000", LARGE_OBJECT),
+            new PlainSql(
+                    "sqlite",
+                    "SQLite",
+                    "select cast(round((julianday('now') - 2440587.5) * 86400000) as integer) * 1000",
+                    LARGE_OBJECT));
+
+    /**
+     * Reads a value of {@code lock.jdbc.dialect}.
+     *
+     * @throws IllegalArgumentException if it is neither a known name nor a query
+     */
+    public static PlainSql of(String dialect) {
+        String value = dialect.strip();
+        if (value.matches("(?is)(select|values|call)\\b.+")) {
+            return new PlainSql("plain", null, value, VARCHAR);
+        }
+        return KNOWN.stream()
+                .filter(known -> known.name.equalsIgnoreCase(value))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "'%s' is not a dialect. Use one of %s, or a query for the database's time in UTC. PostgreSQL, MariaDB, MySQL and H2 need none"
+                                .formatted(
+                                        Printable.of(dialect),
+                                        KNOWN.stream().map(PlainSql::name).collect(Collectors.joining(", ")))));
+    }
+
+    /** Returns the dialect of a database that is tested, by its driver's product name. */
+    public static Optional<PlainSql> detect(String product) {
+        return KNOWN.stream()
+                .filter(known -> known.detectedAs != null && product.startsWith(known.detectedAs))
+                .findFirst();
+    }
+
+    /** Returns the message for a database that is neither detected nor chosen. */
+    public static String unsupported(String product) {
+        return "Unsupported database '%s': set lock.jdbc.dialect to oracle, sqlserver or db2, or to a query for the database's time in UTC"
+                .formatted(product);
+    }
+
+    /** Returns 64 hex digits, so that collations, padding, character sets and index limits do not matter. */
+    public static String keyOf(String text) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Every JDK has SHA-256", e);
+        }
+    }
+
+    /** Returns a name as ASCII, for people who read the table. */
+    public static String readable(String name) {
+        return name.replaceAll("[^ -~]", "?");
+    }
+}
