@@ -13,13 +13,13 @@ final class JdbcAddress {
     private static final Pattern OPTION = Pattern.compile("[?&;]([^=?&;]+)=([^&;]*)");
 
     /** Options that take the place of a host, port or database in the URL. */
-    private static final Pattern SELECTS_SERVER =
-            Pattern.compile("(?i)(pg)?(host|port|dbname)|service|cloudSqlInstance|alloydbInstanceName|localSocket"
+    private static final Pattern SELECTS_SERVER = Pattern.compile(
+            "(?i)(pg)?(host|port|dbname)|database(Name)?|serverName|instanceName|portNumber|service|cloudSqlInstance|alloydbInstanceName|localSocket"
                     + "|unixSocketPath|socketFactoryArg|pipe");
 
-    /** MySQL accepts credentials before a host, and among its keys. */
+    /** MySQL accepts credentials before a host, and among its keys. Oracle has them after the driver type. */
     private static final Pattern CREDENTIALS =
-            Pattern.compile("(?i)(?<=//|[,\\[])[^/@,]*@|\\b(user|password\\d?)=[^,)]*");
+            Pattern.compile("(?i)(?<=//|[,\\[])[^/@,]*@|(?<=:thin:|:oci:)[^@]+@|\\b(user|password\\d?)=[^,)]*");
 
     private JdbcAddress() {}
 

@@ -162,8 +162,7 @@ final class PinnedDatabase extends AbstractDataSource {
 
         static Location of(Optional<String> address, Connection connection) throws SQLException {
             // Drivers may query the schema, and would wait indefinitely for a server that has hung since the login.
-            int timeout = connection.getNetworkTimeout();
-            connection.setNetworkTimeout(Runnable::run, REPLY_TIMEOUT_MILLIS);
+            int timeout = replaceNetworkTimeout(connection, REPLY_TIMEOUT_MILLIS);
             Location location = new Location(
                     address.isPresent()
                             ? address.get()
@@ -171,8 +170,19 @@ final class PinnedDatabase extends AbstractDataSource {
                                     String.valueOf(connection.getMetaData().getURL()), new Properties()),
                     connection.getCatalog(),
                     connection.getSchema());
-            connection.setNetworkTimeout(Runnable::run, timeout);
+            replaceNetworkTimeout(connection, timeout);
             return location;
+        }
+
+        /** Returns the previous timeout. */
+        private static int replaceNetworkTimeout(Connection connection, int millis) throws SQLException {
+            try {
+                int previous = connection.getNetworkTimeout();
+                connection.setNetworkTimeout(Runnable::run, millis);
+                return previous;
+            } catch (SQLFeatureNotSupportedException embedded) {
+                return 0;
+            }
         }
 
         @Override

@@ -92,7 +92,7 @@ abstract class JdbcFenceRaceContract extends JdbcFenceContract {
     /** Must run in the transaction that the delete waits for. */
     private boolean isDeleteWaiting() {
         String waiting = switch (database.dialect) {
-            case H2 -> "information_schema.sessions where blocker_id = session_id()";
+            case H2, PLAIN -> "information_schema.sessions where blocker_id = session_id()";
             case POSTGRESQL -> "pg_locks where not granted and pg_backend_pid() = any(pg_blocking_pids(pid))";
             case MYSQL, MARIADB ->
                 "information_schema.processlist where db = database() and id <> connection_id() and info like '%delete%'";

@@ -1,0 +1,47 @@
+package io.distributedlock.internal.client;
+
+import io.distributedlock.internal.Blocking;
+import io.distributedlock.internal.diagnostics.InvalidLockConfigurationException;
+import io.distributedlock.spi.support.DaemonThreads;
+import io.distributedlock.spi.support.PlainSql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** Fails the startup for a database that needs {@code lock.jdbc.dialect}. One that does not answer is reported by the first call. */
+public final class DialectCheck {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private DialectCheck() {}
+
+    static boolean hasOwnDialect(String product) {
+        return Set.of("PostgreSQL", "MariaDB", "MySQL", "H2").contains(product);
+    }
+
+    /** Connects only if the URL does not show a supported database. */
+    public static void verify(LockDatabase database) {
+        if (database.address()
+                .filter(url -> url.matches("jdbc:(postgresql|mariadb|mysql|h2):.*"))
+                .isPresent()) {
+            return;
+        }
+        CompletableFuture<String> answer = new CompletableFuture<>();
+        DaemonThreads.start("lock-jdbc-connect", () -> {
+            try (Connection connection = database.connections().getConnection()) {
+                answer.complete(connection.getMetaData().getDatabaseProductName());
+            } catch (SQLException | RuntimeException e) {
+                answer.completeExceptionally(e);
+            }
+        });
+        if (Blocking.awaitUninterruptibly(answer, TIMEOUT) && !answer.isCompletedExceptionally()) {
+            String product = Blocking.join(answer);
+            if (!hasOwnDialect(product) && PlainSql.detect(product).isEmpty()) {
+                throw new InvalidLockConfigurationException(
+                        PlainSql.unsupported(product), "Set lock.jdbc.dialect, or choose another lock.backend");
+            }
+        }
+    }
+}
