@@ -66,6 +66,11 @@ public final class Adapters {
                     POSTGRESQL,
                     Set.of(OURS, TOKENS, WAITS),
                     address -> Ours.onDatabase(Postgres.unpooled(address))),
+            new Adapter(
+                    "ours-plain-sql",
+                    POSTGRESQL,
+                    Set.of(OURS, TOKENS, WAITS),
+                    address -> Ours.onPlainSql(Postgres.unpooled(address))),
             new Adapter("integration-postgresql", POSTGRESQL, Set.of(WAITS), IntegrationJdbcLocks::new),
             new Adapter(
                     "shedlock-postgresql",

@@ -71,6 +71,12 @@ final class Ours implements LockKinds {
         return new Ours(new JdbcLockBackend(database, NAMESPACE, "distributed_lock"), UnaryOperator.identity());
     }
 
+    static Ours onPlainSql(DataSource database) {
+        return new Ours(
+                new JdbcLockBackend(database, NAMESPACE, "plain_lock", "select clock_timestamp() at time zone 'utc'"),
+                UnaryOperator.identity());
+    }
+
     static Ours onMongoDb(String address) {
         MongoClient client = MongoBaseline.connect(address);
         return new Ours(

@@ -21,21 +21,23 @@ import java.util.stream.Stream;
  *
  * @param peer the adapter of the library that is usually used with this store
  */
-record Busy(Store store, String peer) implements Scenario {
-
-    private static final int THREADS = 64;
+record Busy(String name, Store store, String ours, String peer, int threads) implements Scenario {
 
     /** The JIT compiler shares the cores with the load, and needs this long. */
     private static final int WARM_UPS = 6;
 
-    @Override
-    public String name() {
-        return "busy-" + store.name().toLowerCase(Locale.ROOT);
+    Busy(Store store, String peer) {
+        this(
+                "busy-" + store.name().toLowerCase(Locale.ROOT),
+                store,
+                "ours-" + store.name().toLowerCase(Locale.ROOT),
+                peer,
+                64);
     }
 
     @Override
     public String description() {
-        return "A new name for each call, %d threads. Compared with %s.".formatted(THREADS, peer);
+        return "A new name for each call, %d threads. Compared with %s.".formatted(threads, peer);
     }
 
     @Override
@@ -48,16 +50,16 @@ record Busy(Store store, String peer) implements Scenario {
         AtomicLong orders = new AtomicLong();
         try (OpenClients clients = new OpenClients(bench)) {
             List<Turn> turns = new ArrayList<>();
-            for (String adapter : List.of(peer, "ours-" + store.name().toLowerCase(Locale.ROOT))) {
+            for (String adapter : List.of(peer, ours)) {
                 LockClient client = clients.of(Adapters.named(adapter));
                 List<Load.Step> steps = Stream.generate(() -> step(client.mutexesOfOneThread(), orders))
-                        .limit(THREADS)
+                        .limit(threads)
                         .toList();
                 turns.add(new Turn(
                         adapter,
                         () -> Load.run(
                                 Threads.platform(),
-                                THREADS,
+                                threads,
                                 steps::get,
                                 bench.options().seconds())));
             }
