@@ -33,8 +33,11 @@ final class Overload extends ForwardingLockBackend {
     /** The reply timeout, which is longer than the wait time of the calls. */
     private static final long SHORT_OUTAGE = 3 * SECONDS;
 
-    /** The engine gets this many call intervals to refuse the surplus calls, because its host may have been paused. */
-    private static final int GRACE_INTERVALS = 3;
+    /**
+     * The engine gets this many call intervals to refuse the surplus calls. It starts no probe for a second after one has succeeded, then
+     * needs another failed call, and its host may have been paused.
+     */
+    private static final int GRACE_INTERVALS = 5;
 
     private static final long NEVER = -1;
 
