@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TimeZone;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * The lock table in SQL that every database has (ADR 0042). A write stores a reading of the clock that was taken just before it. That is
@@ -61,6 +62,22 @@ final class PlainTable extends LockTable {
         }
     }
 
+    /**
+     * Returns a time that is not before this call. A clock that counts milliseconds may show one, and the lease would then end slightly
+     * earlier in the database than for its holder.
+     */
+    private long timeOfWrite() throws SQLException {
+        long now = now();
+        if (now % 1000 != 0) {
+            return now;
+        }
+        long end = System.nanoTime() + 1_000_000;
+        while (end - System.nanoTime() > 0) {
+            LockSupport.parkNanos(end - System.nanoTime());
+        }
+        return now + 1000;
+    }
+
     @Override
     Stored read(String row) throws SQLException {
         PreparedStatement read =
@@ -89,7 +106,7 @@ final class PlainTable extends LockTable {
                     "22001");
         }
         String row = prefix + write.name();
-        long now = now();
+        long now = timeOfWrite();
         PreparedStatement statement = write.expected() == 0
                 ? bound(
                         "insert into %1$s (id, lock_name, lock_version, written, claims) values (?, ?, ?, ?, ?)",
