@@ -41,6 +41,14 @@ class LeaseStateTests {
     }
 
     @Test
+    void firstRenewalIsEarlierIfTheHostWasSuspendedBeforeTheGrant() {
+        ClockReading granted = new ClockReading(start.nanos(), start.wallMillis() + 8_000);
+
+        assertThat(new LeaseState(start, ofSeconds(30), granted).nanosUntilRenewal(granted))
+                .isEqualTo(ofSeconds(2).toNanos());
+    }
+
+    @Test
     void marginIsAtMostHalfOfTheLease() {
         lease.renewed(at(ofSeconds(15)), ofSeconds(30), ofSeconds(10).toNanos(), at(ofSeconds(25)));
         assertThat(lease.isHeld(at(ofMillis(29_999)))).isTrue();
