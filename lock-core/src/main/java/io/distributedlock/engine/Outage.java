@@ -15,6 +15,9 @@ final class Outage {
     /** Completes with {@code true} when a probe has failed, and with {@code false} if the store replies first. */
     final CompletableFuture<Boolean> verdict = new CompletableFuture<>();
 
+    /** A lock whose request has failed since the end. The next failure may be seconds away, so this one must not be forgotten. */
+    volatile @Nullable String suspectedAgain;
+
     private final long since;
     private final Set<Waiter> waiting = new LinkedHashSet<>();
     private volatile @Nullable Probe failed;

@@ -70,7 +70,7 @@ final class Outages {
     }
 
     /**
-     * Probes a lock's shard, unless that is under way or has just succeeded.
+     * Probes a lock's shard, unless that is under way. Right after a success, the probe is postponed.
      *
      * @param sent when the request that failed or has no reply was sent, on the monotonic clock
      * @return whether the shard is failing
@@ -86,9 +86,11 @@ final class Outages {
         if (known == null) {
             after(Duration.ZERO, () -> probe(name, shard, begun));
         }
-        return known != null && known.hasEnded()
-                ? CompletableFuture.completedFuture(false)
-                : (known == null ? begun : known).verdict;
+        if (known != null && known.hasEnded()) {
+            known.suspectedAgain = name;
+            return CompletableFuture.completedFuture(false);
+        }
+        return (known == null ? begun : known).verdict;
     }
 
     /** Any grant proves as much as a probe. */
@@ -150,7 +152,13 @@ final class Outages {
         if (outage.end()) {
             log.recovered(shard, outage);
             outage.verdict.complete(false);
-            after(CLEARED, () -> byShard.remove(shard, outage));
+            after(CLEARED, () -> {
+                byShard.remove(shard, outage);
+                String name = outage.suspectedAgain;
+                if (name != null) {
+                    suspect(name, clock.nanos());
+                }
+            });
         }
     }
 

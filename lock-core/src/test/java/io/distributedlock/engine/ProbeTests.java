@@ -75,6 +75,20 @@ class ProbeTests extends EngineFixture {
     }
 
     @Test
+    void failureRightAfterARecoveryIsProbedLater() {
+        knownOutage(Line.DOWN);
+        backend.line = Line.UP;
+        time.pass(ofMillis(500));
+        long before = probes();
+
+        backend.line = Line.DOWN;
+        engine.acquireAsync(order).cancel(false);
+        time.pass(ofSeconds(1));
+
+        assertThat(probes()).isEqualTo(before + 1);
+    }
+
+    @Test
     void healthyStoreGetsNoProbes() {
         call(order);
         try (Lease held = other.acquire(order)) {
