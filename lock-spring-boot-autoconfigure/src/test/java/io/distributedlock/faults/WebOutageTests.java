@@ -185,6 +185,8 @@ class WebOutageTests {
                         "--server.port=0",
                         "--logging.level.root=info",
                         "--management.endpoint.health.probes.enabled=true",
+                        "--management.health.db.enabled=false", // Spring Boot's own check logs a stack trace for each
+                        // failure
                         "--spring.autoconfigure.exclude=org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration,org.springframework.boot.mongodb.autoconfigure.MongoAutoConfiguration",
                         "--lock.backend=" + backend,
                         backend.equals("redis") ? "--lock.redis.url=" + url : "--spring.datasource.url=" + url,
