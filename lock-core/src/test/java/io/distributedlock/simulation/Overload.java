@@ -57,6 +57,7 @@ final class Overload extends ForwardingLockBackend {
 
     private long failingSince = NEVER;
     private int intervalsOverTheLimit;
+    private String probed = "";
 
     /** All calls may wait for a warm-up, such as that of a quorum whose nodes have just restarted. */
     private boolean isWarmingUp;
@@ -119,7 +120,9 @@ final class Overload extends ForwardingLockBackend {
                 .limit(Math.max(0, calls.size() - 2))
                 .filter(call -> !call.isDone())
                 .count();
-        boolean isOverTheLimit = isLong && !isWarmingUp && waiting > MAX_WAITING_IN_OUTAGE;
+        // A probe that is still in the backend's own queue proves nothing. The backend's timeouts end that.
+        boolean awaitsProbe = !probed.isEmpty() && backend.isQueued(probed);
+        boolean isOverTheLimit = isLong && !isWarmingUp && !awaitsProbe && waiting > MAX_WAITING_IN_OUTAGE;
         intervalsOverTheLimit = isOverTheLimit ? intervalsOverTheLimit + 1 : 0;
         if (intervalsOverTheLimit > GRACE_INTERVALS) {
             simulation.history.violation("", "%d calls of %s still wait during a long outage", waiting, host);
@@ -160,6 +163,7 @@ final class Overload extends ForwardingLockBackend {
     @Override
     public CompletableFuture<Optional<LockGrant>> acquire(LockClaim claim) {
         long sent = now();
+        probed = claim.name().startsWith("outage-probe:") ? claim.name() : probed;
         return super.acquire(claim).whenComplete((grant, failure) -> {
             if (failure == null && (grant.isPresent() || !withdrawn.contains(claim.holder()))) {
                 recovered();
