@@ -1,5 +1,7 @@
 package io.distributedlock.testreport;
 
+import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
 import io.distributedlock.testreport.Journal.Event;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +20,8 @@ import org.junit.jupiter.api.extension.TestWatcher;
  * Fails Surefire's rerun of a test unless the {@link RetryPolicy} allows it, and writes each outcome to the {@link Journal}. JUnit
  * registers it for all tests of the modules that depend on this one.
  */
-public final class RetryGuard implements BeforeAllCallback, AfterAllCallback, BeforeEachCallback, TestWatcher {
+public final class RetryGuard
+        implements BeforeAllCallback, AfterAllCallback, BeforeEachCallback, TestWatcher, InvocationInterceptor {
 
     /** Earlier failures by unique id. Static, because a rerun creates new extensions in the same JVM. */
     private static final Map<String, Throwable> FAILURES = new ConcurrentHashMap<>();
@@ -71,6 +74,19 @@ public final class RetryGuard implements BeforeAllCallback, AfterAllCallback, Be
     @Override
     public void testSuccessful(ExtensionContext context) {
         Journal.append(Event.PASSED, nameOf(context), "");
+    }
+
+    /** JUnit does not tell a {@link TestWatcher} about dynamic tests. */
+    @Override
+    public void interceptDynamicTest(
+            Invocation<@Nullable Void> invocation, DynamicTestInvocationContext test, ExtensionContext context)
+            throws Throwable {
+        invocation.proceed();
+        ExtensionContext factory = context;
+        while (factory.getTestMethod().isEmpty()) {
+            factory = factory.getParent().orElseThrow();
+        }
+        testSuccessful(factory);
     }
 
     @Override
