@@ -173,13 +173,20 @@ class SentinelWatchTests extends ClosingTests {
             sentinel(1).remove("main");
             sentinel(2).remove("main");
             monitor(0, former);
+            RedisSentinelCommands<String, String> behind = sentinel(0);
 
             assertThroughout(
                     Duration.ofSeconds(3),
                     () -> assertThat(List.of(byAll, byOne)).allMatch(StatefulRedisConnection::isOpen));
             await("Sentinels that were reinstalled")
                     .atMost(Duration.ofMinutes(1))
-                    .until(() -> !byOne.isOpen());
+                    .until(() -> {
+                        // A replica may still deliver an old announcement of the others, which corrects this Sentinel.
+                        if (!Integer.toString(port(former)).equals(behind.master("main").get("port"))) {
+                            monitor(0, former);
+                        }
+                        return !byOne.isOpen();
+                    });
             assertThat(byAll.isOpen()).isTrue();
         } finally {
             for (int number = 0; number < 3; number++) {
