@@ -1,5 +1,7 @@
 package io.distributedlock.engine;
 
+import java.util.function.UnaryOperator;
+import io.distributedlock.spi.Renewal;
 import static java.time.Duration.ZERO;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
@@ -98,6 +100,23 @@ class OutageTests extends EngineFixture {
         time.pass(ofMillis(500));
 
         assertThat(engine.waitingCallCount()).isBetween(1, 16);
+    }
+
+    @Test
+    void grantFromBeforeTheOutageDoesNotEndItWhenItsRenewalFails() {
+        CompletableFuture<List<Renewal>> renewal = new CompletableFuture<>();
+        backend.renewing = reply -> renewal;
+        backend.delay(time, ofSeconds(10));
+        call(order.waitTime(ofMinutes(1)));
+        backend.delay(time, Duration.ZERO);
+        time.pass(ofSeconds(10));
+        assertThat(backend.renewals).as("renewals of the late grant").hasSize(1);
+        backend.renewing = UnaryOperator.identity();
+        traffic(Line.DOWN, 12);
+
+        renewal.completeExceptionally(new IllegalStateException("Connection reset"));
+
+        assertThat(refusal().isOutage()).isTrue();
     }
 
     @Test
