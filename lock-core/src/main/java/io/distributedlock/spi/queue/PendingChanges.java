@@ -97,7 +97,7 @@ final class PendingChanges {
     synchronized void finished(QueueChange change) {
         running.computeIfPresent(change.name, (name, count) -> count == 1 ? null : count - 1);
         change.isFinished = true;
-        if (change.isDone()) {
+        if (change.state() == QueueChange.State.DONE) {
             suspects.remove(change.name);
         }
     }

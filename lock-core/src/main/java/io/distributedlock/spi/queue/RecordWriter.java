@@ -102,7 +102,7 @@ final class RecordWriter {
             Write write = change.applyTo(stored, stored.now(), mayExpire);
             if (write != null) {
                 writes.put(change, write);
-            } else if (!change.needsSecondRead()) {
+            } else if (change.state() != QueueChange.State.NEEDS_SECOND_READ) {
                 change.unchanged(stored.now(), sent);
             }
         }
