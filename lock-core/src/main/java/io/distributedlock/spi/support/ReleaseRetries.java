@@ -1,5 +1,6 @@
 package io.distributedlock.spi.support;
 
+import io.distributedlock.internal.Backoff;
 import io.distributedlock.internal.Environment;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +18,8 @@ public final class ReleaseRetries {
 
     /** The maximum backoff, which is also the interval between attempts from the shared queue. */
     public static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
+
+    private static final Backoff AT_LIMIT = new Backoff(LONGEST_PAUSE, LONGEST_PAUSE);
 
     private record Release(Supplier<CompletableFuture<?>> request, BooleanSupplier isWanted) {}
 
@@ -51,13 +54,12 @@ public final class ReleaseRetries {
      * @param pause the delay before the first retry
      */
     public void repeat(Supplier<CompletableFuture<?>> request, BooleanSupplier isWanted, Duration pause) {
-        retryLater(new Release(request, isWanted), pause);
+        retryLater(new Release(request, isWanted), new Backoff(pause, LONGEST_PAUSE));
     }
 
-    private void retryLater(Release release, Duration pause) {
-        if (pause.compareTo(LONGEST_PAUSE) < 0) {
-            long jittered = (long) (pause.toNanos() * random.get().nextDouble(0.5, 1.5));
-            alarms.set(jittered, () -> send(release, pause.multipliedBy(2)));
+    private void retryLater(Release release, Backoff backoff) {
+        if (!backoff.isAtLimit()) {
+            alarms.set(backoff.jitteredNanos(random.get()), () -> send(release, backoff.next()));
             return;
         }
         synchronized (this) {
@@ -85,7 +87,7 @@ public final class ReleaseRetries {
             any = waiting.remove(random.get().nextInt(waiting.size()));
             schedule();
         }
-        send(any, LONGEST_PAUSE).thenRun(() -> takeAll().forEach(release -> send(release, LONGEST_PAUSE)));
+        send(any, AT_LIMIT).thenRun(() -> takeAll().forEach(release -> send(release, AT_LIMIT)));
     }
 
     private synchronized List<Release> takeAll() {
@@ -94,7 +96,7 @@ public final class ReleaseRetries {
         return all;
     }
 
-    private CompletableFuture<?> send(Release release, Duration nextBackoff) {
+    private CompletableFuture<?> send(Release release, Backoff nextBackoff) {
         if (!release.isWanted.getAsBoolean()) {
             return CompletableFuture.completedFuture(null);
         }

@@ -1,5 +1,6 @@
 package io.distributedlock.internal.job;
 
+import io.distributedlock.internal.Backoff;
 import io.distributedlock.Lease;
 import io.distributedlock.internal.job.JobRecords.RecordUnavailable;
 import java.time.Duration;
@@ -19,13 +20,13 @@ final class Backlog {
     /** Beyond this many due times, the oldest is dropped. */
     private static final int MAX_SIZE = 100;
 
-    private static final int MAX_DOUBLINGS = 4;
+    private static final Backoff FIRST_WAIT = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(16));
 
     private final JobSpec job;
     private final NavigableSet<Due> times = new TreeSet<>(Comparator.comparing(Due::time));
 
-    /** How often the scheduler's thread has waited for the lock in vain for the oldest due time. */
-    private int timeouts;
+    /** Grows each time that the scheduler's thread waits in vain for the lock of the oldest due time. */
+    private Backoff wait = FIRST_WAIT;
 
     Backlog(JobSpec job, Collection<Due> due) {
         this.job = job;
@@ -48,7 +49,7 @@ final class Backlog {
         // A due time whose run has ended replaces the same one that is waiting to run.
         other.times.stream().filter(due -> due.unrecorded() != null).forEach(times::remove);
         times.addAll(other.times);
-        timeouts = Math.max(timeouts, other.timeouts);
+        wait = other.waitTime().compareTo(waitTime()) > 0 ? other.wait : wait;
         while (times.size() > MAX_SIZE) {
             log.warn("{} has been waiting for its lock since {}; that run is dropped", job.method(), first().time());
             times.pollFirst();
@@ -56,7 +57,7 @@ final class Backlog {
     }
 
     Due removeFirst() {
-        timeouts = 0;
+        wait = FIRST_WAIT;
         return Objects.requireNonNull(times.pollFirst());
     }
 
@@ -71,7 +72,7 @@ final class Backlog {
         times.removeIf(due -> SkipPolicy.skips(job, runner, state, due, true, false));
         // Other instances settle a newer due time in each period, which must not shorten the wait for an older one.
         if (!times.contains(oldest)) {
-            timeouts = 0;
+            wait = FIRST_WAIT;
         }
     }
 
@@ -96,11 +97,11 @@ final class Backlog {
 
     /** Records that the scheduler's thread has timed out waiting for the lock. */
     void contended() {
-        timeouts++;
+        wait = wait.next();
     }
 
     boolean wasContended() {
-        return timeouts > 0;
+        return !wait.equals(FIRST_WAIT);
     }
 
     /**
@@ -108,6 +109,6 @@ final class Backlog {
      * store could keep the lock from each other forever, just by reading the record.
      */
     Duration waitTime() {
-        return Duration.ofSeconds(1L << Math.min(timeouts, MAX_DOUBLINGS));
+        return wait.delay();
     }
 }

@@ -1,5 +1,6 @@
 package io.distributedlock.redis.internal.connection;
 
+import io.distributedlock.internal.Backoff;
 import io.distributedlock.spi.support.Causes;
 import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.ScriptOutputType;
@@ -46,7 +47,7 @@ final class CrossSlotProbe {
     private final String description;
     private final AtomicReference<State> state = new AtomicReference<>(State.UNKNOWN);
 
-    private volatile long backoffNanos = RedisTimeouts.RETRY_BACKOFF.toNanos();
+    private volatile Backoff backoff = new Backoff(RedisTimeouts.RETRY_BACKOFF, MAX_BACKOFF);
     private volatile long dueNanos = System.nanoTime();
 
     /**
@@ -131,8 +132,8 @@ final class CrossSlotProbe {
 
     private synchronized void retryLater(State from) {
         if (state.get() == from) {
-            dueNanos = System.nanoTime() + backoffNanos;
-            backoffNanos = Math.min(2 * backoffNanos, MAX_BACKOFF.toNanos());
+            dueNanos = System.nanoTime() + backoff.delay().toNanos();
+            backoff = backoff.next();
             state.set(State.UNKNOWN);
         }
     }
