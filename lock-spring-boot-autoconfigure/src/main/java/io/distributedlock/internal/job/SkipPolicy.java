@@ -30,8 +30,7 @@ final class SkipPolicy {
         if (isOwn && due.isByTimer() && !overlapped) {
             return false; // Spring already spaces this instance's runs, and catches up after a late one
         }
-        if (last.outcome() == JobRecord.Outcome.FAILED
-                && (job.schedule().period() != null || due.time().equals(last.due()))) {
+        if (hasFailed(job.schedule(), last, due.time())) {
             log.warn(
                     "Skipped {}, due {}: the run failed on {}, and is not repeated",
                     job.method(),
@@ -70,16 +69,25 @@ final class SkipPolicy {
      *     each instance in turn
      */
     private static boolean isSettled(JobSchedule schedule, JobRecord last, Instant due, Instant now, boolean isRetry) {
-        Duration period = schedule.period();
-        boolean isHandled = period == null
-                ? !due.isAfter(last.through())
-                        && last.missed().stream().allMatch(gap -> due.isBefore(gap.from()) || due.isAfter(gap.to()))
-                // An instance may fire slightly early by its own clock. Times due during a run are skipped.
-                : now.isBefore(countsFrom(schedule, last)
-                                .plus(period.multipliedBy(9).dividedBy(10)))
-                        || due.isBefore(last.ended());
-        boolean hasFailed = last.outcome() == JobRecord.Outcome.FAILED && (period != null || due.equals(last.due()));
-        return isHandled && !(isRetry && hasFailed);
+        boolean isHandled = schedule.isCron() ? covers(last, due) : isTooSoon(schedule, last, due, now);
+        return isHandled && !(isRetry && hasFailed(schedule, last, due));
+    }
+
+    /** Whether the record lists a cron due time as handled. */
+    private static boolean covers(JobRecord last, Instant due) {
+        return !due.isAfter(last.through())
+                && last.missed().stream().allMatch(gap -> due.isBefore(gap.from()) || due.isAfter(gap.to()));
+    }
+
+    /** An instance may fire slightly early by its own clock. Times due during a run are skipped. */
+    private static boolean isTooSoon(JobSchedule schedule, JobRecord last, Instant due, Instant now) {
+        Duration mostOfInterval = schedule.interval().multipliedBy(9).dividedBy(10);
+        return now.isBefore(countsFrom(schedule, last).plus(mostOfInterval)) || due.isBefore(last.ended());
+    }
+
+    /** Whether the last run has failed, and was the one for this due time. */
+    private static boolean hasFailed(JobSchedule schedule, JobRecord last, Instant due) {
+        return last.outcome() == JobRecord.Outcome.FAILED && (!schedule.isCron() || due.equals(last.due()));
     }
 
     /** The time from which the period after a run counts. */

@@ -3,9 +3,9 @@
  * {@code JobRuns}.
  *
  * <p>A <em>job</em> is a locked method with {@code @Scheduled}. A <em>firing</em> is one call by the scheduler of one
- * instance. A <em>run</em> is the work for one due time, which one of all the firings does. A schedule whose
- * {@code period()} is {@code null} is a cron expression, for which all instances compute the same due times. With a
- * period, each instance has its own, so the records decide.
+ * instance. A <em>run</em> is the work for one due time, which one of all the firings does. With a cron
+ * schedule, all instances compute the same due times. With an
+ * interval, each instance has its own, so the records decide.
  *
  * <h2>Classes</h2>
  *
