@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** A suspected outage of one shard, which a failed probe confirms. All times are those of the monotonic clock. */
 final class Outage {
 
-    private static final Duration LOG_INTERVAL = Duration.ofSeconds(30);
+    final OutageCounts counts = new OutageCounts();
 
     /** Completes with {@code true} when a probe has failed, and with {@code false} if the store replies first. */
     final CompletableFuture<Boolean> verdict = new CompletableFuture<>();
@@ -22,10 +22,7 @@ final class Outage {
     private final Set<Waiter> waiting = new LinkedHashSet<>();
     private volatile @Nullable Probe failed;
     private volatile boolean ended;
-    private long failedCalls;
-    private long unlockedCalls;
-    private long failedReleases;
-    private @Nullable Long lastLogged;
+    
 
     Outage(long since) {
         this.since = since;
@@ -75,35 +72,5 @@ final class Outage {
         }
         waiting.removeIf(Waiter::isSettled);
         return waiting.size() < limit && waiting.add(waiter);
-    }
-
-    /** @return whether the caller has to log the outage */
-    synchronized boolean countFailedCall(long now) {
-        failedCalls++;
-        boolean due = lastLogged == null || now - lastLogged >= LOG_INTERVAL.toNanos();
-        lastLogged = due ? Long.valueOf(now) : lastLogged;
-        return due;
-    }
-
-    synchronized void countUnlockedCall() {
-        unlockedCalls++;
-    }
-
-    synchronized void countFailedRelease() {
-        failedReleases++;
-    }
-
-    synchronized boolean isLogged() {
-        return lastLogged != null;
-    }
-
-    /** Describes the duration and the effects, for log messages. */
-    synchronized String summary(long now) {
-        return "after %s. Calls that did not get their lock: %d%s%s"
-                .formatted(
-                        Durations.approximately(duration(now)),
-                        failedCalls,
-                        unlockedCalls == 0 ? "" : ", of which %d ran without it".formatted(unlockedCalls),
-                        failedReleases == 0 ? "" : ". Failed releases: " + failedReleases);
     }
 }

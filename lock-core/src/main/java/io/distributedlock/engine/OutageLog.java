@@ -13,9 +13,9 @@ record OutageLog(LockBackend backend, Outages outages, Failures failures, Engine
     /** Called when a call ends with a {@code LockBackendException}. */
     void callFailed(String name) {
         Outage outage = outages.confirmed(name);
-        boolean isFirst = outage != null && !outage.isLogged();
+        boolean isFirst = outage != null && !outage.counts.isLogged();
         long now = clock.nanos();
-        if (outage == null || !outage.countFailedCall(now)) {
+        if (outage == null || !outage.counts.countFailedCall(now)) {
             return;
         }
         String store = describe(outages.shardOf(name));
@@ -27,15 +27,15 @@ record OutageLog(LockBackend backend, Outages outages, Failures failures, Engine
                     Durations.approximately(outage.duration(now)),
                     reason);
         } else {
-            log.warn("{} is still failing {}. Last cause: {}", store, outage.summary(now), reason);
+            log.warn("{} is still failing {}. Last cause: {}", store, outage.counts.summary(outage.duration(now)), reason);
         }
     }
 
     /** Called when a method runs without its lock. The outage counts it, unless it has just ended. */
     void ranWithoutLock(String name) {
         Outage outage = outages.confirmed(name);
-        if (outage != null && outage.isLogged()) {
-            outage.countUnlockedCall();
+        if (outage != null && outage.counts.isLogged()) {
+            outage.counts.countUnlockedCall();
         } else {
             log.warn("A method runs without lock '{}', because {} was unavailable", name, backend.description());
         }
@@ -44,16 +44,16 @@ record OutageLog(LockBackend backend, Outages outages, Failures failures, Engine
     /** @return whether the lines of an outage count this failed release, so that it needs no line of its own */
     boolean countsFailedRelease(String name) {
         Outage outage = outages.confirmed(name);
-        if (outage == null || !outage.isLogged()) {
+        if (outage == null || !outage.counts.isLogged()) {
             return false;
         }
-        outage.countFailedRelease();
+        outage.counts.countFailedRelease();
         return true;
     }
 
     void recovered(String shard, Outage outage) {
-        if (outage.isLogged()) {
-            log.info("{} has recovered {}", describe(shard), outage.summary(clock.nanos()));
+        if (outage.counts.isLogged()) {
+            log.info("{} has recovered {}", describe(shard), outage.counts.summary(outage.duration(clock.nanos())));
         }
     }
 
