@@ -149,7 +149,7 @@ final class Failures {
                                 acquired,
                                 count,
                                 Durations.format(waitTime),
-                                Durations.format(StartupCheck.REPLY_TIME)),
+                                Durations.format(ReplyTimeout.DURATION)),
                 null);
     }
 

@@ -81,7 +81,7 @@ final class Outages {
         }
         long now = clock.nanos();
         String shard = shardOf(name);
-        Outage begun = new Outage(now - Math.min(now - sent, StartupCheck.REPLY_TIME.toNanos()));
+        Outage begun = new Outage(now - Math.min(now - sent, ReplyTimeout.DURATION.toNanos()));
         Outage known = byShard.putIfAbsent(shard, begun);
         if (known == null) {
             after(Duration.ZERO, () -> probe(name, shard, begun));

@@ -17,7 +17,7 @@ final class Probe {
 
     static final Duration TICK = Duration.ofMillis(250);
 
-    private static final long TICKS = StartupCheck.REPLY_TIME.dividedBy(TICK);
+    private static final long TICKS = ReplyTimeout.DURATION.dividedBy(TICK);
 
     /** A wrong password is tried once a second, because the store may log each attempt. */
     private static final int TICKS_AFTER_REJECTION = 4;

@@ -10,7 +10,7 @@ import io.distributedlock.HolderInfo;
 import io.distributedlock.Lease;
 import io.distributedlock.LockBackendException;
 import io.distributedlock.LockRequest;
-import io.distributedlock.internal.Burst;
+import io.distributedlock.internal.BatchScope;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
 import io.distributedlock.spi.Renewal;
@@ -176,7 +176,7 @@ class BatchTests {
     void countAsQueuedAlsoInAGroup() {
         hold("a");
         one.acquire(claim("single"));
-        Burst.send(() -> acquire("first", "second"));
+        BatchScope.send(() -> acquire("first", "second"));
 
         assertThat(List.of("single", "first", "second")).allMatch(one::isQueued);
         one.run();
@@ -244,7 +244,7 @@ class BatchTests {
     void ofALargeCallLetRenewalsAndSingleCallsGoFirst(boolean batches) {
         one.batches = batches;
         List<LockGrant> held = hold("held");
-        Burst.send(() -> IntStream.range(0, 2_000).forEach(i -> acquire("sku" + i)));
+        BatchScope.send(() -> IntStream.range(0, 2_000).forEach(i -> acquire("sku" + i)));
         one.afterWrite = () -> {
             acquire("single");
             one.renew(held);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.distributedlock.LockRequest;
 import io.distributedlock.engine.LockEngine;
-import io.distributedlock.internal.Burst;
+import io.distributedlock.internal.BatchScope;
 import io.distributedlock.spi.BackendStatus;
 import io.distributedlock.spi.LockBackend;
 import io.distributedlock.spi.LockClaim;
@@ -94,7 +94,7 @@ class GroupCommitTests {
         static <T> List<CompletableFuture<T>> together(
                 List<LockClaim> claims, Function<LockClaim, CompletableFuture<T>> request) {
             List<CompletableFuture<T>> replies = new ArrayList<>();
-            Burst.send(() -> claims.forEach(claim -> replies.add(request.apply(claim))));
+            BatchScope.send(() -> claims.forEach(claim -> replies.add(request.apply(claim))));
             return replies;
         }
 

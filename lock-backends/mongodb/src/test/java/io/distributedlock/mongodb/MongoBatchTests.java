@@ -7,7 +7,7 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoDatabase;
 import io.distributedlock.HolderInfo;
-import io.distributedlock.internal.Burst;
+import io.distributedlock.internal.BatchScope;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
 import io.distributedlock.spi.Renewal;
@@ -111,7 +111,7 @@ class MongoBatchTests {
     private static <T> List<CompletableFuture<T>> together(
             List<LockClaim> claims, Function<LockClaim, CompletableFuture<T>> request) {
         List<CompletableFuture<T>> replies = new ArrayList<>();
-        Burst.send(() -> claims.forEach(claim -> replies.add(request.apply(claim))));
+        BatchScope.send(() -> claims.forEach(claim -> replies.add(request.apply(claim))));
         return replies;
     }
 

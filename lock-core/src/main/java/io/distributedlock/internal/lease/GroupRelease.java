@@ -3,7 +3,7 @@ package io.distributedlock.internal.lease;
 import io.distributedlock.Lease;
 import io.distributedlock.ReleaseOutcome;
 import io.distributedlock.internal.Blocking;
-import io.distributedlock.internal.Burst;
+import io.distributedlock.internal.BatchScope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -51,7 +51,7 @@ public final class GroupRelease {
             return List.of(release.apply(leases.get(0))); // does not queue with the requests of large calls
         }
         List<T> sent = new ArrayList<>();
-        Burst.send(() -> {
+        BatchScope.send(() -> {
             for (int i = leases.size() - 1; i >= 0; i--) {
                 sent.add(release.apply(leases.get(i)));
             }

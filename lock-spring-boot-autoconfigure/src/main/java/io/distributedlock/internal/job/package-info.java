@@ -19,7 +19,7 @@
  *       decides whether the run is still pending. {@code ActiveRuns} and {@code JobShutdown} handle a shutdown.
  *   <li><b>Records.</b> {@code JobRecords} reads two notes into a {@code JobState}: {@code RunStart} for the last run
  *       that started, and {@code JobNote} for the last that ended. {@code DueTimes} computes the missed ranges.
- *   <li><b>Takeover.</b> {@code Standby} waits for the lock, with a {@code Backlog} of due times for each job.
+ *   <li><b>Takeover.</b> {@code Standby} waits for the lock, with a {@code PendingDueTimes} of due times for each job.
  *   <li><b>Status.</b> {@code ScheduledJobs} has a {@code ListedJob} for each job, for the endpoint and the metrics.
  * </ul>
  *

@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The due times of a job for which this instance stands by, oldest first. One thread owns it at a time. */
-final class Backlog {
+final class PendingDueTimes {
 
     private static final Logger log = LoggerFactory.getLogger("io.distributedlock");
 
@@ -28,7 +28,7 @@ final class Backlog {
     /** Grows each time that the scheduler's thread waits in vain for the lock of the oldest due time. */
     private Backoff wait = FIRST_WAIT;
 
-    Backlog(JobSpec job, Collection<Due> due) {
+    PendingDueTimes(JobSpec job, Collection<Due> due) {
         this.job = job;
         times.addAll(due);
     }
@@ -45,7 +45,7 @@ final class Backlog {
         return times.first();
     }
 
-    void addAll(Backlog other) {
+    void addAll(PendingDueTimes other) {
         // A due time whose run has ended replaces the same one that is waiting to run.
         other.times.stream().filter(due -> due.unrecorded() != null).forEach(times::remove);
         times.addAll(other.times);

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /** What the calls of one method do instead if they do not get their locks. */
-final class Alternatives {
+final class SkipOrFallback {
 
     /** The logger that the engine also uses for events of individual locks. */
     private static final Logger log = LoggerFactory.getLogger("io.distributedlock");
@@ -37,7 +37,7 @@ final class Alternatives {
     private final AtomicBoolean skipped = new AtomicBoolean();
 
     /** @throws InvalidLockException if a fallback is missing or invalid */
-    Alternatives(DistributedLock lock, Method method, Class<?> targetClass) {
+    SkipOrFallback(DistributedLock lock, Method method, Class<?> targetClass) {
         this.method = method;
         this.skips = lock.onContention() == OnContention.SKIP;
         this.forContention = lock.onContention() == OnContention.FALLBACK

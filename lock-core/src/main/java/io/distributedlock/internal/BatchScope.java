@@ -7,11 +7,11 @@ import java.util.List;
  * Marks the requests that one call sends for several locks. A backend that batches requests starts only when it has all
  * of them; otherwise the first would get a statement of its own.
  */
-public final class Burst {
+public final class BatchScope {
 
     private static final ThreadLocal<List<Runnable>> DEFERRED = new ThreadLocal<>();
 
-    private Burst() {}
+    private BatchScope() {}
 
     /** Runs code that sends requests. It must not wait for their replies. */
     public static void send(Runnable requests) {
@@ -34,7 +34,7 @@ public final class Burst {
         return DEFERRED.get() != null;
     }
 
-    /** Runs a task at the end of this thread's burst, or now if there is none. */
+    /** Runs a task at the end of this thread's scope, or now if there is none. */
     public static void afterwards(Runnable task) {
         List<Runnable> deferred = DEFERRED.get();
         if (deferred == null) {

@@ -9,14 +9,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A standby instance has timed out twice for its lock, while another instance has run one of its two due times. */
-class BacklogTests extends JobFixture {
+class PendingDueTimesTests extends JobFixture {
 
     private static final Instant FIRST = DUE.plusSeconds(60);
     private static final Instant SECOND = DUE.plusSeconds(120);
 
     @Test
     void missedDueTimeKeepsItsWaitTimeWhenANewerOneIsSettled() throws Exception {
-        Backlog backlog = backlogAfterARunOf(SECOND);
+        PendingDueTimes backlog = backlogAfterARunOf(SECOND);
 
         assertThat(backlog.first().time()).isEqualTo(FIRST);
         assertThat(backlog.waitTime()).isEqualTo(Duration.ofSeconds(4));
@@ -24,18 +24,18 @@ class BacklogTests extends JobFixture {
 
     @Test
     void nextDueTimeStartsWithTheShortestWaitTime() throws Exception {
-        Backlog backlog = backlogAfterARunOf(FIRST);
+        PendingDueTimes backlog = backlogAfterARunOf(FIRST);
 
         assertThat(backlog.first().time()).isEqualTo(SECOND);
         assertThat(backlog.waitTime()).isEqualTo(Duration.ofSeconds(1));
     }
 
-    private Backlog backlogAfterARunOf(Instant settled) throws NoSuchMethodException {
+    private PendingDueTimes backlogAfterARunOf(Instant settled) throws NoSuchMethodException {
         one.runAt(DUE);
         one.runAt(settled);
         two.now = SECOND;
         PlainRunner standby = two.task(() -> {});
-        Backlog backlog = new Backlog(standby.job(), List.of(Due.at(FIRST), Due.at(SECOND)));
+        PendingDueTimes backlog = new PendingDueTimes(standby.job(), List.of(Due.at(FIRST), Due.at(SECOND)));
         backlog.contended();
         backlog.contended();
         try (Lease lease = two.engine.acquire(lock.waitTime(Duration.ofSeconds(30)))) {
