@@ -1,4 +1,4 @@
-# Functions for the scripts in this folder. Most check the journal that tests write (see lock-test-report), so that
+# Functions for the scripts in this folder. Most check the journal that tests write (see verification/test-report), so that
 # no test or server drops out unnoticed. A journal line has four tab-separated fields: event, module, subject, detail.
 
 step() {
@@ -40,13 +40,13 @@ expect_report() { # MODULE CLASS
     fail "No test of $2 ran. If it was renamed, rename it in .ci/run, too."
 }
 
-# The applications in .ci/smoke have only the published jars, so they write no journal.
+# The applications in verification/smoke have only the published jars, so they write no journal.
 expect_smoke_tests() { # BOOT-VERSION CLASS,...
   local class classes cases
   IFS=, read -r -a classes <<< "$2"
   does_without MongoDB || [[ ,$2, != *,StoreTests,* ]] || classes+=('StoreTests$MongoDb')
   for class in "${classes[@]}"; do
-    cases=$(grep -h -A 1 -F "classname=\"smoke.$class\"" .ci/smoke/*/target/"$1"/surefire-reports/TEST-*.xml) &&
+    cases=$(grep -h -A 1 -F "classname=\"smoke.$class\"" verification/smoke/*/target/"$1"/surefire-reports/TEST-*.xml) &&
       [[ $cases != *'<skipped'* ]] ||
       fail "$class did not run with Spring Boot $1. If it was renamed, rename it in .ci/run, too." || return
   done

@@ -86,7 +86,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** Applications whose bean definitions are generated at build time, as for a native image. */
 @Tag("faults") // not a fault, but it compiles whole applications
-@Tag("nightly") // the default run of CI processes one application in .ci/smoke
+@Tag("nightly") // the default run of CI processes one application in verification/smoke
 @Isolated("AOT processing captures the proxy classes that any thread generates")
 class AheadOfTimeTests {
 
