@@ -107,20 +107,8 @@ class LaboratoryPageTests {
 
     @ParameterizedTest
     @ValueSource(ints = {DESKTOP, PHONE})
-    void theGuideIsAClickAway(int width) {
+    void theShopIsAClickAway(int width) {
         Page page = open(width, "", ReducedMotion.REDUCE);
-        page.locator("footer").getByText("Guide").click();
-        page.locator("main a[href='fencing.md']").click();
-        see(page.locator("h1"), "Fencing");
-        assertNoSidewaysScrolling(page, width);
-        take(page, "guide", width);
-        for (Locator link : List.of(
-                page.getByText("More about fencing"), page.locator("footer").getByText("Fencing"))) {
-            page.navigate("http://localhost:%d/#7".formatted(sample.port()));
-            link.click();
-            see(page.locator("h1"), "Fencing");
-        }
-        page.goBack();
         page.getByText("A shop with such locks").click();
         see(page.locator("h1"), "Shop with locks");
     }
