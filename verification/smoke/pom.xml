@@ -13,6 +13,7 @@
     <modules>
         <module>links</module>
         <module>minimal</module>
+        <module>starters</module>
         <module>full</module>
         <module>migration</module>
         <module>differential/applications</module>
