@@ -5,20 +5,14 @@ element() { # NAME < XML: the text of the first such element
 }
 
 check_bundle() { # DIRECTORY VERSION
-  local group=$1/io/distributedlock version=$2 bom artifact file required
+  local group=$1/io/distributedlock version=$2 bom artifact file
   bom=$group/lock-bom/$version/lock-bom-$version.pom
 
   # The BOM lists what is published.
   diff <(ls "$group") <({
     echo lock-bom
-    echo lock-parent
     sed -n '/<dependencyManagement>/,/<\/dependencyManagement>/s|.*<artifactId>\(.*\)</artifactId>|\1|p' "$bom"
   } | sort) || fail "The bundle (<) and the BOM (>) have different modules. Set maven.deploy.skip in an unpublished module."
-
-  # All other POMs inherit these.
-  for required in url licenses developers scm connection developerConnection; do
-    grep -q "<$required[ >]" "$bom" || fail "lock-bom/pom.xml has no <$required>, which Maven Central requires."
-  done
 
   for artifact in $(ls "$group"); do
     check_artifact "$group/$artifact/$version/$artifact-$version"
@@ -33,9 +27,10 @@ check_bundle() { # DIRECTORY VERSION
 
 check_artifact() { # PATH, without the extension
   local name=${1##*/} required module=POM
-  for required in name description; do
-    grep -q "^    <$required>" "$1.pom" || fail "$name.pom has no <$required>, which Maven Central requires."
+  for required in name description url licenses developers scm; do
+    grep -q "^ *<$required[ >]" "$1.pom" || fail "$name.pom has no <$required>, which Maven Central requires."
   done
+  ! grep -E '<parent>|[$][{]|<scope>test<' "$1.pom" || fail "$name.pom is not flattened: it has the lines above."
   ! grep -q SNAPSHOT "$1.pom" || fail "$name.pom refers to a snapshot."
 
   if [ "$(element packaging < "$1.pom")" != pom ]; then
@@ -48,6 +43,13 @@ check_artifact() { # PATH, without the extension
       fail "$name.jar has the module name '$module'. Set module.name in its POM."
     ! unzip -Z1 "$1-javadoc.jar" | grep -E '/(internal|aop)/|/Printable\.html' ||
       fail "$name-javadoc.jar has the pages above, which are not for applications."
+    ! unzip -p "$1-javadoc.jar" '*.html' 2> /dev/null | grep -c 'All rights reserved' > /dev/null ||
+      fail "$name-javadoc.jar does not name the licence in its footer."
   fi
   printf '  %-45s %s\n' "$name" "$module"
+}
+
+check_changelog() { # VERSION < CHANGELOG
+  grep -E "^## ${1//./[.]} [(][0-9]{4}-[0-9]{2}-[0-9]{2}[)]$" > /dev/null ||
+    fail "CHANGELOG.md has no section for $1. Add the heading '## $1 ($(date +%F))', and commit it."
 }
