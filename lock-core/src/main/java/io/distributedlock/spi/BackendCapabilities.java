@@ -12,6 +12,7 @@ package io.distributedlock.spi;
  * @param forceRelease a lock can be taken from its holder
  * @param leasePerLock each lock has its own lease time
  * @deprecated every backend supports all of these features
+ * @hidden
  */
 @Deprecated(since = "0.1.0")
 public record BackendCapabilities(

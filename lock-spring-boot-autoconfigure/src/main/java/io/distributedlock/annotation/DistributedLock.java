@@ -104,8 +104,7 @@ public @interface DistributedLock {
 
     /**
      * The lock's TTL: how long it stays held after its holder has died, at least 100 ms. This does not limit how long
-     * the method may run, because the lock is renewed meanwhile. In ZooKeeper and etcd, the instance's session timeout
-     * applies instead.
+     * the method may run, because the lock is renewed meanwhile. In ZooKeeper and etcd, a lease also ends with the instance's session, so this can shorten it but not extend it.
      *
      * @return a duration; empty = the property {@code lock.lease-time}
      */
