@@ -21,7 +21,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** An application that was written for the released version. It is compiled with that version, and runs with this one. */
+/**
+ * An application that was written for the released version. It is compiled with that version, and runs with this one.
+ */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 public class Program {

@@ -39,7 +39,8 @@ public final class LockBackendException extends LockException {
     /**
      * Whether a lock was not acquired because the store is unavailable.
      *
-     * @return {@code false} if the store rejected the request, as with a wrong password, and after a limit or a shutdown
+     * @return {@code false} if the store rejected the request, as with a wrong password, and after a limit or a
+     *     shutdown
      */
     public boolean isOutage() {
         return outage;

@@ -4,7 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when a lease has ended before its holder released it. Writes to resources that check the fencing token are
- * safe; other work may have overlapped with the next holder's. If the lease's last renewal failed, that error is the cause.
+ * safe; other work may have overlapped with the next holder's. If the lease's last renewal failed, that error is the
+ * cause.
  */
 public final class LockLostException extends LockException {
 

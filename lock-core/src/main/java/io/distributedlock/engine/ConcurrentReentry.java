@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns, once per declared name, when two threads have re-entered the exclusive lease of an asynchronous call at the same time. Context
- * propagation lets every task of such a call re-enter, so the lock does not keep these tasks apart.
+ * Warns, once per declared name, when two threads have re-entered the exclusive lease of an asynchronous call at the
+ * same time. Context propagation lets every task of such a call re-enter, so the lock does not keep these tasks apart.
  */
 final class ConcurrentReentry {
 

@@ -15,7 +15,10 @@ final class Outage {
     /** Completes with {@code true} when a probe has failed, and with {@code false} if the store replies first. */
     final CompletableFuture<Boolean> verdict = new CompletableFuture<>();
 
-    /** A lock whose request has failed since the end. The next failure may be seconds away, so this one must not be forgotten. */
+    /**
+     * A lock whose request has failed since the end. The next failure may be seconds away, so this one must not be
+     * forgotten.
+     */
     volatile @Nullable String suspectedAgain;
 
     private final long since;
@@ -65,7 +68,9 @@ final class Outage {
         return Duration.ofNanos(Math.max(0, now - since));
     }
 
-    /** Whether a caller may wait: because the outage is shorter than its wait time, or as one of the few that still do. */
+    /**
+     * Whether a caller may wait: because the outage is shorter than its wait time, or as one of the few that still do.
+     */
     synchronized boolean admits(Waiter waiter, int limit, long now) {
         if (duration(now).compareTo(waiter.request().askedWaitTime()) <= 0 || waiting.contains(waiter)) {
             return true;

@@ -4,8 +4,9 @@ import io.distributedlock.LockBackendException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides who waits during an outage. Calls with another way to go on do not. Of the others only a few do, so that they cannot occupy all
- * threads of the application; jobs, elections and callers that hold a lock are exempt from that limit.
+ * Decides who waits during an outage. Calls with another way to go on do not. Of the others only a few do, so that they
+ * cannot occupy all threads of the application; jobs, elections and callers that hold a lock are exempt from that
+ * limit.
  */
 record OutageLimit(int limit, Outages outages, LocalQueues queues, Failures failures, EngineClock clock) {
 

@@ -11,7 +11,10 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out whether the store is down (ADR 0041). A failed or silent call is only a suspicion, which starts {@link Probe}s. */
+/**
+ * Finds out whether the store is down (ADR 0041). A failed or silent call is only a suspicion, which starts
+ * {@link Probe}s.
+ */
 final class Outages {
 
     /** A tick that is this late shows a pause of the JVM. */

@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the store whether it grants locks: a claim on a dedicated lock, retried until the reply timeout. That timeout is counted in ticks of
- * the timer, so it does not elapse while this JVM gets no CPU time.
+ * Asks the store whether it grants locks: a claim on a dedicated lock, retried until the reply timeout. That timeout is
+ * counted in ticks of the timer, so it does not elapse while this JVM gets no CPU time.
  */
 final class Probe {
 

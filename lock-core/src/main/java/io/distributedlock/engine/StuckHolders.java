@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Warns once for each grant when callers time out behind a holder that has had its lock for a long time. Jobs and leaders do that by design. */
+/**
+ * Warns once for each grant when callers time out behind a holder that has had its lock for a long time. Jobs and
+ * leaders do that by design.
+ */
 final class StuckHolders {
 
     private static final Logger log = LoggerFactory.getLogger("io.distributedlock");

@@ -5,8 +5,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Limits the calls that wait for a lock, so that an unreachable store cannot fill the heap with them. The last tenth of the
- * limit is a reserve, of which each lock gets only a few calls. So hot locks leave room for all others.
+ * Limits the calls that wait for a lock, so that an unreachable store cannot fill the heap with them. The last tenth of
+ * the limit is a reserve, of which each lock gets only a few calls. So hot locks leave room for all others.
  */
 final class WaitingCalls {
 

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Blocks an application's thread until a future is complete, and does nothing else on that thread.
  *
- * <p>On a thread of a {@code ForkJoinPool}, the methods of {@link CompletableFuture} run the thread's queued tasks, which
- * could re-enter the caller's locks or wait for them, and they throw when the pool cannot start a spare thread.
+ * <p>On a thread of a {@code ForkJoinPool}, the methods of {@link CompletableFuture} run the thread's queued tasks,
+ * which could re-enter the caller's locks or wait for them, and they throw when the pool cannot start a spare thread.
  */
 public final class Blocking {
 
@@ -39,7 +39,9 @@ public final class Blocking {
         return future.get();
     }
 
-    /** Like {@link CompletableFuture#join()}: an interrupt does not end the wait, and its flag is restored afterwards. */
+    /**
+     * Like {@link CompletableFuture#join()}: an interrupt does not end the wait, and its flag is restored afterwards.
+     */
     public static <T extends @Nullable Object> T join(CompletableFuture<T> future) {
         awaitUninterruptibly(future, null);
         return future.join();

@@ -10,7 +10,9 @@ public final class Durations {
 
     private Durations() {}
 
-    /** Returns the exact value in the largest unit that divides it, such as {@code 365d}, {@code 90s} or {@code 1500ms}. */
+    /**
+     * Returns the exact value in the largest unit that divides it, such as {@code 365d}, {@code 90s} or {@code 1500ms}.
+     */
     public static String format(Duration duration) {
         long seconds = duration.toSeconds();
         if (duration.isZero()) {

@@ -9,8 +9,8 @@ import java.time.Duration;
  * @param token the fencing token, or the first of a range if several were reserved: positive, at most 2^53 − 1, and
  *     greater than every earlier token of this lock
  * @param tokens how many tokens were reserved, at least 1
- * @param validFromNanos a {@link System#nanoTime()} reading <em>not later</em> than the moment at which the store started
- *     to count this lease; usually taken before the request was sent
+ * @param validFromNanos a {@link System#nanoTime()} reading <em>not later</em> than the moment at which the store
+ *     started to count this lease; usually taken before the request was sent
  * @param lease the length of the lease as granted, without lock-delay
  */
 public record LockGrant(LockClaim claim, long token, int tokens, long validFromNanos, Duration lease) {

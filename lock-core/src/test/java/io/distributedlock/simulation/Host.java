@@ -10,7 +10,10 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
-/** One machine: its clocks, which drift and step, and its tasks, which do not run while it is paused or after it has crashed. */
+/**
+ * One machine: its clocks, which drift and step, and its tasks, which do not run while it is paused or after it has
+ * crashed.
+ */
 final class Host extends TestTimer implements Environment {
 
     final Link link;

@@ -16,8 +16,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * Checks calls with {@code onOutage = RUN}, at the end of a run, when the state of the store is known. A healthy store never has an outage,
- * whatever pauses the caller. A known outage costs no waiting, and ends soon after the store is back.
+ * Checks calls with {@code onOutage = RUN}, at the end of a run, when the state of the store is known. A healthy store
+ * never has an outage, whatever pauses the caller. A known outage costs no waiting, and ends soon after the store is
+ * back.
  */
 final class OutageTrials {
 

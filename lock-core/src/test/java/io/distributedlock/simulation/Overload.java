@@ -34,8 +34,8 @@ final class Overload extends ForwardingLockBackend {
     private static final long SHORT_OUTAGE = 3 * SECONDS;
 
     /**
-     * The engine gets this many call intervals to refuse the surplus calls. It starts no probe for a second after one has succeeded, then
-     * needs another failed call, and its host may have been paused.
+     * The engine gets this many call intervals to refuse the surplus calls. It starts no probe for a second after one
+     * has succeeded, then needs another failed call, and its host may have been paused.
      */
     private static final int GRACE_INTERVALS = 5;
 

@@ -3,7 +3,10 @@ package io.distributedlock.simulation;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
-/** Virtual time, and the events that are due in it. Events at the same time run in the order in which they were scheduled. */
+/**
+ * Virtual time, and the events that are due in it. Events at the same time run in the order in which they were
+ * scheduled.
+ */
 final class Scheduler {
 
     static final long MILLIS = 1_000_000;

@@ -58,7 +58,9 @@ final class ShortPauses {
         holds.removeIf(hold -> hold.nanosValid() == 0);
     }
 
-    /** Counts the pauses of all hosts, because a paused host delays the blocking calls of others: see {@link Host#park}. */
+    /**
+     * Counts the pauses of all hosts, because a paused host delays the blocking calls of others: see {@link Host#park}.
+     */
     long nanosPausedSince(long since) {
         return pauses.stream()
                 .filter(pause -> pause.until() > since)

@@ -6,12 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** One run: 20 s with faults, then calls that must all be served, sometimes {@link OutageTrials}, then a check that nothing is left behind. */
+/**
+ * One run: 20 s with faults, then calls that must all be served, sometimes {@link OutageTrials}, then a check that
+ * nothing is left behind.
+ */
 final class Simulation {
 
     /**
-     * Longer than all callers need together, even after the longest leases and lock-delays of crashed instances. Hundreds
-     * of crashed candidates can block an election until their claims expire, 10 minutes after the last fault.
+     * Longer than all callers need together, even after the longest leases and lock-delays of crashed instances.
+     * Hundreds of crashed candidates can block an election until their claims expire, 10 minutes after the last fault.
      */
     private static final long LONGEST_RECOVERY = Faults.HEALED + 660 * SECONDS;
 

@@ -104,7 +104,8 @@ public @interface DistributedLock {
 
     /**
      * The lock's TTL: how long it stays held after its holder has died, at least 100 ms. This does not limit how long
-     * the method may run, because the lock is renewed meanwhile. In ZooKeeper and etcd, a lease also ends with the instance's session, so this can shorten it but not extend it.
+     * the method may run, because the lock is renewed meanwhile. In ZooKeeper and etcd, a lease also ends with the
+     * instance's session, so this can shorten it but not extend it.
      *
      * @return a duration; empty = the property {@code lock.lease-time}
      */
@@ -142,9 +143,11 @@ public @interface DistributedLock {
     OnOutage onOutage() default OnOutage.THROW;
 
     /**
-     * The method to call instead, with {@link OnContention#FALLBACK} or {@link OnOutage#FALLBACK}. It belongs to the same class, and has the same
-     * parameters and a compatible return type. A last parameter may take the exception: a {@code LockNotAcquiredException} for
-     * contention, a {@code LockBackendException} for an outage, or a {@code LockException} for both. It may be private, but not static. The fallback of a suspend function is a suspend function.
+     * The method to call instead, with {@link OnContention#FALLBACK} or {@link OnOutage#FALLBACK}. It belongs to the
+     * same class, and has the same parameters and a compatible return type. A last parameter may take the exception: a
+     * {@code LockNotAcquiredException} for contention, a {@code LockBackendException} for an outage, or a
+     * {@code LockException} for both. It may be private, but not static. The fallback of a suspend function is a
+     * suspend function.
      *
      * @return name of the method
      */

@@ -1,6 +1,9 @@
 package io.distributedlock.annotation;
 
-/** What a call does if the lock is still held after the wait time. If the store is unavailable, {@link OnOutage} applies. */
+/**
+ * What a call does if the lock is still held after the wait time. If the store is unavailable, {@link OnOutage}
+ * applies.
+ */
 public enum OnContention {
 
     /** Throws {@link io.distributedlock.LockNotAcquiredException}. */

@@ -1,9 +1,9 @@
 package io.distributedlock.annotation;
 
 /**
- * What a call does if the store is unavailable. An outage begins when a probe of the store has failed; contention, pauses, limits, a
- * shutdown and rejections by the store, such as a wrong password, are no outage. With {@link #FALLBACK} and {@link #RUN}, a call does not
- * wait during a known outage.
+ * What a call does if the store is unavailable. An outage begins when a probe of the store has failed; contention,
+ * pauses, limits, a shutdown and rejections by the store, such as a wrong password, are no outage. With
+ * {@link #FALLBACK} and {@link #RUN}, a call does not wait during a known outage.
  *
  * @see io.distributedlock.LockBackendException#isOutage()
  */

@@ -7,14 +7,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Commits that have begun and not ended. A commit continues when its caller is cancelled or times out, and the next holder
- * of the lock must see its result.
+ * Commits that have begun and not ended. A commit continues when its caller is cancelled or times out, and the next
+ * holder of the lock must see its result.
  */
 final class CommitsInFlight {
 
     /**
-     * Commits of transactions that began where no locked call was known. After a thread switch without context propagation, any of
-     * them may belong to any asynchronous call. Static like Spring's own transaction state.
+     * Commits of transactions that began where no locked call was known. After a thread switch without context
+     * propagation, any of them may belong to any asynchronous call. Static like Spring's own transaction state.
      */
     static final CommitsInFlight OF_UNKNOWN_CALLS = new CommitsInFlight();
 

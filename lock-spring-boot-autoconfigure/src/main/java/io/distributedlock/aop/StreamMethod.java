@@ -12,8 +12,9 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Calls the method of a {@link LockedStream} inside its call. Inner advice may postpone the method and move it to another thread: a
- * reactive transaction starts it on a thread of the database client. The innermost advice then enters the call again.
+ * Calls the method of a {@link LockedStream} inside its call. Inner advice may postpone the method and move it to
+ * another thread: a reactive transaction starts it on a thread of the database client. The innermost advice then enters
+ * the call again.
  */
 final class StreamMethod {
 

@@ -11,9 +11,10 @@ import org.springframework.context.EnvironmentAware;
 import org.springframework.core.env.Environment;
 
 /**
- * A configuration of post-processors and the beans that they use. Their {@code @Bean} methods look dependencies up by name. To resolve a
- * parameter by type, Spring would create every {@code FactoryBean} of unknown type, before {@code @Value} and {@code @PostConstruct} work.
- * Only an {@code ObjectProvider} is safe as a parameter, because it is resolved when it is used.
+ * A configuration of post-processors and the beans that they use. Their {@code @Bean} methods look dependencies up by
+ * name. To resolve a parameter by type, Spring would create every {@code FactoryBean} of unknown type, before
+ * {@code @Value} and {@code @PostConstruct} work. Only an {@code ObjectProvider} is safe as a parameter, because it is
+ * resolved when it is used.
  */
 abstract class EarlyConfiguration implements BeanFactoryAware, EnvironmentAware {
 

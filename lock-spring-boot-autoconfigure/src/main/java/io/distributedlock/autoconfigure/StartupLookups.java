@@ -40,8 +40,8 @@ final class StartupLookups {
     }
 
     /**
-     * Returns a supplier that looks a bean up once. During startup, only the starting thread does so. Later, a lazy bean
-     * that does not exist yet is created in the background.
+     * Returns a supplier that looks a bean up once. During startup, only the starting thread does so. Later, a lazy
+     * bean that does not exist yet is created in the background.
      *
      * @param meanwhile what callers get until then
      */

@@ -6,7 +6,9 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
-/** A set of beans that is read without locking. References are weak, so that prototypes and scoped beans do not leak. */
+/**
+ * A set of beans that is read without locking. References are weak, so that prototypes and scoped beans do not leak.
+ */
 final class WeakBeans<T> {
 
     private final List<WeakReference<T>> beans = new CopyOnWriteArrayList<>();

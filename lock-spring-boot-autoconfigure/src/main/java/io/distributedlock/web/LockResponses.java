@@ -26,8 +26,8 @@ public final class LockResponses {
      * Creates the response to a lock exception. It names neither the lock nor its holder.
      *
      * @param failure the exception
-     * @return 409 for contention or a deadlock, and 503 if the store failed, each with {@code Retry-After}; otherwise 500,
-     *     and the exception is logged
+     * @return 409 for contention or a deadlock, and 503 if the store failed, each with {@code Retry-After}; otherwise
+     *     500, and the exception is logged
      */
     public static ResponseEntity<ProblemDetail> of(LockException failure) {
         LockUnavailableException unavailable = LockUnavailableException.of(failure, UNAVAILABLE);

@@ -9,8 +9,8 @@ import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.handler.HandlerExceptionResolverComposite;
 
 /**
- * Replies with 409 or 503 in Spring MVC if a request did not get its lock. The application's exception handlers run first,
- * and they write the reply: as problem details or an error page.
+ * Replies with 409 or 503 in Spring MVC if a request did not get its lock. The application's exception handlers run
+ * first, and they write the reply: as problem details or an error page.
  */
 public final class ServletLockExceptionResolver implements HandlerExceptionResolver {
 

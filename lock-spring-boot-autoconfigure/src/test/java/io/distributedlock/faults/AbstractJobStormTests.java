@@ -36,13 +36,13 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
- * Instances whose clocks differ by up to 20 s share a job that is due every two seconds. They are killed, paused, stopped and
- * disconnected, mostly while they run it, and are replaced in rolling restarts. Each due time must be completed once, with all its
- * pages and under the outer aspect.
+ * Instances whose clocks differ by up to 20 s share a job that is due every two seconds. They are killed, paused,
+ * stopped and disconnected, mostly while they run it, and are replaced in rolling restarts. Each due time must be
+ * completed once, with all its pages and under the outer aspect.
  *
  * <p>A fault always spares an instance that has been up for every open due time, so none may be lost. {@code
- * -Djob.seconds} sets the duration, {@code -Djob.instances} the number of instances, {@code -Djob.seed} selects other faults, and
- * {@code -Djob.offset=0} makes the clocks agree.
+ * -Djob.seconds} sets the duration, {@code -Djob.instances} the number of instances, {@code -Djob.seed} selects other
+ * faults, and {@code -Djob.offset=0} makes the clocks agree.
  */
 @Tag("faults")
 @SuppressWarnings("SystemOut") // also reports measurements
@@ -353,8 +353,9 @@ abstract class AbstractJobStormTests {
     }
 
     /**
-     * Each skipped due time has a legitimate cause by now, a long run or a stalled scheduler. Many of them mean that the
-     * storm tested little, which is a timeout and no violation. A paused instance blocks its successor at the fence for up to 3 s.
+     * Each skipped due time has a legitimate cause by now, a long run or a stalled scheduler. Many of them mean that
+     * the storm tested little, which is a timeout and no violation. A paused instance blocks its successor at the fence
+     * for up to 3 s.
      */
     private void requireProgress(Instant end) throws TimeoutException {
         List<Instant> due = dueTimes(end);

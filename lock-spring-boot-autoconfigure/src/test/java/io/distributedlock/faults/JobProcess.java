@@ -49,8 +49,9 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * One instance of {@link AbstractJobStormTests}, whose scheduler has its own clock. Its job is the guide's {@link PagedImport}. It
- * prints {@code READY}, {@code CALL}, {@code RUN} and {@code END} with the real time, and {@code LOST} if a run loses its lock.
+ * One instance of {@link AbstractJobStormTests}, whose scheduler has its own clock. Its job is the guide's
+ * {@link PagedImport}. It prints {@code READY}, {@code CALL}, {@code RUN} and {@code END} with the real time, and
+ * {@code LOST} if a run loses its lock.
  */
 @SuppressWarnings("SystemOut") // the test reads the output
 final class JobProcess {

@@ -44,7 +44,9 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** A shop with Tomcat's 200 threads gets 80 locked calls a second while its store is unreachable. Prints the latencies. */
+/**
+ * A shop with Tomcat's 200 threads gets 80 locked calls a second while its store is unreachable. Prints the latencies.
+ */
 @Tag("faults")
 @Tag("nightly")
 @Isolated("Captures the log")

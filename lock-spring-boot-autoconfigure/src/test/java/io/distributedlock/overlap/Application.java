@@ -26,7 +26,9 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** The application's code for each {@link Way}. {@code @Transactional} has an effect only in instances that enable it. */
+/**
+ * The application's code for each {@link Way}. {@code @Transactional} has an effect only in instances that enable it.
+ */
 class Application {
 
     private static final String LOCK = "#{#work.lock()}";

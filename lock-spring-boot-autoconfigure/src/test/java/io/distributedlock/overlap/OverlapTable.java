@@ -21,9 +21,9 @@ import org.springframework.context.ApplicationContext;
 import reactor.core.publisher.Flux;
 
 /**
- * For each {@link Combination}: the work runs at most once, the next holder starts only after the work and its transaction have ended,
- * and afterwards nothing is held or waiting. Only what the application does is recorded. The combinations that
- * {@linkplain Combination#mayOverlap may overlap} have to, so that their list stays true.
+ * For each {@link Combination}: the work runs at most once, the next holder starts only after the work and its
+ * transaction have ended, and afterwards nothing is held or waiting. Only what the application does is recorded. The
+ * combinations that {@linkplain Combination#mayOverlap may overlap} have to, so that their list stays true.
  */
 @Isolated // a cancelled call also waits for the commits of other tests
 @Tag("integrations")

@@ -24,7 +24,9 @@ final class Run {
 
     static final String ROLE = "billing";
 
-    /** A release that comes too early lets the next holder start within this time. A longer delay can only miss a fault. */
+    /**
+     * A release that comes too early lets the next holder start within this time. A longer delay can only miss a fault.
+     */
     private static final Duration EARLY_START = Duration.ofMillis(15);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

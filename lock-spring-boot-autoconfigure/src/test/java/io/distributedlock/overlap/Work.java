@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The application's work in one combination. Records what it does, and stops at one point until the test lets it go on. */
+/**
+ * The application's work in one combination. Records what it does, and stops at one point until the test lets it go on.
+ */
 public final class Work {
 
     final List<String> events = new CopyOnWriteArrayList<>();

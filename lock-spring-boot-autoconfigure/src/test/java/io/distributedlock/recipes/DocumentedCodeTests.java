@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.util.ClassUtils;
 
 /**
- * Each Java and Kotlin example in the manual is an excerpt of compiled code. {@code …} matches anything, and comments are ignored.
+ * Each Java and Kotlin example in the manual is an excerpt of compiled code. {@code …} matches anything, and comments
+ * are ignored.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DocumentedCodeTests {

@@ -37,7 +37,9 @@ record Change(String subject, String description) {
         return !candidates.startsWith(Snapshot.AMBIGUOUS);
     }
 
-    /** A new candidate for a type such as {@code Clock} would make the application's own bean of that type ambiguous. */
+    /**
+     * A new candidate for a type such as {@code Clock} would make the application's own bean of that type ambiguous.
+     */
     private static boolean namesOurBean(String candidates, Properties snapshot) {
         return Stream.of(candidates.split(" "))
                 .anyMatch(name -> name.startsWith("distributedLock")

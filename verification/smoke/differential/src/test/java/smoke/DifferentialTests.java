@@ -23,8 +23,8 @@ import redis.embedded.RedisServer;
 import smoke.mvc.Shop;
 
 /**
- * Adding the starter to an application changes none of its beans, except as the guide says. Each application runs in two
- * processes, because the libraries that come with the starter also change what Spring Boot configures.
+ * Adding the starter to an application changes none of its beans, except as the guide says. Each application runs in
+ * two processes, because the libraries that come with the starter also change what Spring Boot configures.
  */
 class DifferentialTests {
 

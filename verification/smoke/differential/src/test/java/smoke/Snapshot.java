@@ -22,7 +22,8 @@ import org.springframework.core.ResolvableType;
 
 /**
  * A process that starts an application and writes its beans to a properties file. "bean NAME" is the class of a bean.
- * "type NAME" is the bean that is injected for a public type of Spring or the JDK, or the candidates if there are several.
+ * "type NAME" is the bean that is injected for a public type of Spring or the JDK, or the candidates if there are
+ * several.
  */
 final class Snapshot {
 

@@ -20,7 +20,10 @@ import smoke.unusual.Journal;
 import smoke.unusual.OwnEngines;
 import smoke.unusual.UnusualBeans;
 
-/** Unusual beans get the same fields and lifecycle calls with the starter as without it, and as with the released version. */
+/**
+ * Unusual beans get the same fields and lifecycle calls with the starter as without it, and as with the released
+ * version.
+ */
 class UnusualBeansTests {
 
     private static final String BOOT = System.getProperty("smoke.boot");

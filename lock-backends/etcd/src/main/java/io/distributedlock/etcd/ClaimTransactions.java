@@ -158,7 +158,10 @@ final class ClaimTransactions {
                 .thenApply(Reply::succeeded);
     }
 
-    /** Completes when earlier deletions of this lock's claims have ended: requests of one client may overtake each other. */
+    /**
+     * Completes when earlier deletions of this lock's claims have ended: requests of one client may overtake each
+     * other.
+     */
     CompletableFuture<?> afterDeletions(String lock) {
         CompletableFuture<?> all = deletions.get(lock);
         return all == null ? CompletableFuture.completedFuture(null) : all.handle((done, failure) -> done);

@@ -24,7 +24,10 @@ final class TransactionBatches {
 
     private static final int MAX_IN_FLIGHT = 4;
 
-    /** After this time, a request no longer counts as in flight. It may have gone to a member that is frozen, while the others reply. */
+    /**
+     * After this time, a request no longer counts as in flight. It may have gone to a member that is frozen, while the
+     * others reply.
+     */
     private static final Duration SLOW = Duration.ofMillis(100);
 
     /** Well below etcd's default limit of 128 operations in a transaction. */
@@ -117,9 +120,9 @@ final class TransactionBatches {
     }
 
     /**
-     * The keys of one request get the same revision, which orders a lock's claims, so each lock has one put at most; the others
-     * gain nothing by waiting. An expired lease fails a whole request, so a batch has one lease, or only deletions, which etcd also
-     * accepts when it is full.
+     * The keys of one request get the same revision, which orders a lock's claims, so each lock has one put at most;
+     * the others gain nothing by waiting. An expired lease fails a whole request, so a batch has one lease, or only
+     * deletions, which etcd also accepts when it is full.
      */
     @SuppressWarnings("ReferenceEquality") // the batch holds the same instances, in the same order
     private synchronized List<Pending> take() {
@@ -208,7 +211,10 @@ final class TransactionBatches {
         }
     }
 
-    /** Returns the waiting transactions that fail too, if etcd has not replied to anything since the failed request was sent. */
+    /**
+     * Returns the waiting transactions that fail too, if etcd has not replied to anything since the failed request was
+     * sent.
+     */
     private synchronized List<Pending> failingWith(@Nullable Throwable failure, long successesBefore) {
         if (failure == null) {
             successes++;

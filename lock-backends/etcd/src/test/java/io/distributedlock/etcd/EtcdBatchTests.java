@@ -81,7 +81,9 @@ class EtcdBatchTests {
         assertThat(IntStream.range(0, 40).filter(i -> !releases.get(i).join())).containsExactly(20);
     }
 
-    /** The client uses its endpoints in turn. The second one accepts requests and does not reply, like a frozen member. */
+    /**
+     * The client uses its endpoints in turn. The second one accepts requests and does not reply, like a frozen member.
+     */
     @Test
     void frozenMemberDelaysOnlyTheRequestsThatReachIt() throws IOException {
         try (TcpProxy frozen = new TcpProxy(URI.create(etcd.urls().get(0)).getPort());

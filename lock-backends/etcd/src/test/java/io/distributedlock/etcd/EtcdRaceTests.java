@@ -31,7 +31,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Another instance acts between a read and the write, delete or watch that depends on it. See also {@link KeyReuseTests}. */
+/**
+ * Another instance acts between a read and the write, delete or watch that depends on it. See also
+ * {@link KeyReuseTests}.
+ */
 @Tag("stores")
 class EtcdRaceTests {
 

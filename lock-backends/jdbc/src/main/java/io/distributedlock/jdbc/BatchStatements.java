@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The statements that read and write several rows of a {@link LockTable} (ADR 0040). Like its others, they skip rows that
- * are locked.
+ * The statements that read and write several rows of a {@link LockTable} (ADR 0040). Like its others, they skip rows
+ * that are locked.
  */
 final class BatchStatements {
 
@@ -36,8 +36,8 @@ final class BatchStatements {
 
     /**
      * The subqueries check the version, and lock the row or skip it. The conflict clause then updates the locked rows,
-     * but not a row that another instance has inserted concurrently. A join would be shorter, but its cached plan may scan
-     * a table that was small at first.
+     * but not a row that another instance has inserted concurrently. A join would be shorter, but its cached plan may
+     * scan a table that was small at first.
      */
     private static final String POSTGRES_WRITE = """
         insert into %1$s as lock_row (name, version, queue, written)
@@ -64,7 +64,9 @@ final class BatchStatements {
         set lock_row.version = unlocked.version, lock_row.queue = unlocked.queue, lock_row.written = %2$s\
         """;
 
-    /** A row that is skipped would look absent, and the insert would wait for it. So a locked row fails the statement. */
+    /**
+     * A row that is skipped would look absent, and the insert would wait for it. So a locked row fails the statement.
+     */
     private static final String MYSQL_INSERT = """
         insert into %1$s (name, version, queue, written)
         select new.name, new.version, new.queue, %2$s
@@ -78,8 +80,8 @@ final class BatchStatements {
             "select ? as name, cast(? as signed) as expected, cast(? as signed) as version, ? as queue";
 
     /**
-     * The statements above pass a record through a derived table. With server-side prepared statements, its column holds 65,535 bytes,
-     * and MariaDB cuts off a longer value without an error. A character has up to four bytes.
+     * The statements above pass a record through a derived table. With server-side prepared statements, its column
+     * holds 65,535 bytes, and MariaDB cuts off a longer value without an error. A character has up to four bytes.
      */
     private static final int MYSQL_LONGEST_SHARED_RECORD = 16_000;
 
@@ -139,8 +141,8 @@ final class BatchStatements {
     }
 
     /**
-     * Retries a batch whose reply was lost. The version in each row shows whether its write had arrived. One more commit confirms all that
-     * had, and those that had not are written together.
+     * Retries a batch whose reply was lost. The version in each row shows whether its write had arrived. One more
+     * commit confirms all that had, and those that had not are written together.
      */
     List<WriteResult> writeAgain(List<Write> writes, SQLException lost) throws SQLException {
         List<Stored> records = read(writes.stream().map(Write::name).toList());

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Verifies on the application's own database what the plain dialect relies on. No lock is granted until it has passed. */
+/**
+ * Verifies on the application's own database what the plain dialect relies on. No lock is granted until it has passed.
+ */
 final class PlainCheck {
 
     /** How the names of its rows start. No lock has such a row, because a namespace's percent signs are encoded. */

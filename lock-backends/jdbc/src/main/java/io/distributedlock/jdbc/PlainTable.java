@@ -23,8 +23,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The lock table in SQL that every database has (ADR 0042). A write stores a reading of the clock that was taken just before it. That is
- * safe, because the holder counts its lease from an even earlier moment.
+ * The lock table in SQL that every database has (ADR 0042). A write stores a reading of the clock that was taken just
+ * before it. That is safe, because the holder counts its lease from an even earlier moment.
  */
 final class PlainTable extends LockTable {
 
@@ -63,8 +63,8 @@ final class PlainTable extends LockTable {
     }
 
     /**
-     * Returns a time that is not before this call. A clock that counts milliseconds may show one, and the lease would then end slightly
-     * earlier in the database than for its holder.
+     * Returns a time that is not before this call. A clock that counts milliseconds may show one, and the lease would
+     * then end slightly earlier in the database than for its holder.
      */
     private long timeOfWrite() throws SQLException {
         long now = now();

@@ -19,7 +19,8 @@ final class PlainTables {
     }
 
     /**
-     * @return empty for a database with its own dialect. H2 always has that, so that an application's tests can keep its settings
+     * @return empty for a database with its own dialect. H2 always has that, so that an application's tests can keep
+     *     its settings
      * @throws IllegalStateException if the database is not supported, or fails the check
      */
     Optional<LockTable> open(Connection connection, String name) throws SQLException {

@@ -8,8 +8,8 @@ import org.postgresql.util.PSQLWarning;
 import org.postgresql.util.ServerErrorMessage;
 
 /**
- * Detects commits that did not wait for the synchronous standby. PostgreSQL commits locally before it waits, so a statement that is
- * cancelled during the wait still succeeds, with only a warning.
+ * Detects commits that did not wait for the synchronous standby. PostgreSQL commits locally before it waits, so a
+ * statement that is cancelled during the wait still succeeds, with only a warning.
  */
 final class PostgresWarnings {
 

@@ -33,8 +33,8 @@ final class TableCleanup {
     }
 
     /**
-     * Deletes the rows of free, unused locks among the next {@link #BATCH}. The batch counts rows of any age, so its cost
-     * does not depend on the size of the table.
+     * Deletes the rows of free, unused locks among the next {@link #BATCH}. The batch counts rows of any age, so its
+     * cost does not depend on the size of the table.
      *
      * @return the name after which to continue; empty at the end of the table
      */

@@ -3,7 +3,9 @@ package io.distributedlock.jdbc;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
-/** A write that may be committed and visible, but that a failover could undo. It counts as a write whose reply was lost. */
+/**
+ * A write that may be committed and visible, but that a failover could undo. It counts as a write whose reply was lost.
+ */
 final class UnconfirmedCommitException extends SQLException {
 
     private static final long serialVersionUID = 1L;

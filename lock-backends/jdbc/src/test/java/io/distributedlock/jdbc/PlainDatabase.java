@@ -107,7 +107,10 @@ record PlainDatabase(TestDatabase source, @Nullable String dialect) {
                 .toList();
     }
 
-    /** As an engine does when it starts, so that the time of the first connection's check does not count against a clause. */
+    /**
+     * As an engine does when it starts, so that the time of the first connection's check does not count against a
+     * clause.
+     */
     private static JdbcLockBackend checked(JdbcLockBackend backend) {
         await().atMost(Duration.ofMinutes(1))
                 .pollDelay(Duration.ZERO)

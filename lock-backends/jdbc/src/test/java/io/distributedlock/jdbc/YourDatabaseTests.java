@@ -4,7 +4,9 @@ import io.distributedlock.testkit.contract.BackendFixture;
 import io.distributedlock.testkit.contract.LockBackendContract;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** The contract on the database of {@code jdbc.url} and {@code jdbc.dialect}. See docs/operations/other-databases.md. */
+/**
+ * The contract on the database of {@code jdbc.url} and {@code jdbc.dialect}. See docs/operations/other-databases.md.
+ */
 @EnabledIfSystemProperty(
         named = "jdbc.url",
         matches = ".+",

@@ -15,7 +15,10 @@ import java.util.Set;
 /** Classifies the errors of the driver and the server. */
 final class MongoFailures {
 
-    /** A router cannot reach a shard: HostUnreachable, HostNotFound, NetworkTimeout, FailedToSatisfyReadPreference, SocketException. */
+    /**
+     * A router cannot reach a shard: HostUnreachable, HostNotFound, NetworkTimeout, FailedToSatisfyReadPreference,
+     * SocketException.
+     */
     private static final Set<Integer> SHARD_UNREACHABLE = Set.of(6, 7, 89, 133, 9001);
 
     private MongoFailures() {}

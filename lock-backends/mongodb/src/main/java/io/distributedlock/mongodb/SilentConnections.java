@@ -63,7 +63,10 @@ final class SilentConnections {
         }
     }
 
-    /** Whether the last request timed out while it waited for the pool, so recently that the next one may still be waiting. */
+    /**
+     * Whether the last request timed out while it waited for the pool, so recently that the next one may still be
+     * waiting.
+     */
     boolean isPoolFull() {
         Long at = poolFullAt;
         return at != null && System.nanoTime() - at < 2 * LockCollection.REPLY_TIMEOUT.toNanos();

@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * A quorum of Redis servers, used by the real backend with the real script. A claim holds a lock while a majority of the
- * nodes has its token; on fewer nodes, it counts as waiting.
+ * A quorum of Redis servers, used by the real backend with the real script. A claim holds a lock while a majority of
+ * the nodes has its token; on fewer nodes, it counts as waiting.
  */
 final class QuorumStore extends Store implements Server.Observer {
 
@@ -44,7 +44,9 @@ final class QuorumStore extends Store implements Server.Observer {
         /** Per lock, when each entry expires, in milliseconds by the node's clock. */
         final Map<String, Map<Grant, Long>> entries = new LinkedHashMap<>();
 
-        /** The entries that restarts have erased. They still count, because the node must not vote until they expire. */
+        /**
+         * The entries that restarts have erased. They still count, because the node must not vote until they expire.
+         */
         final Map<String, Map<Grant, Long>> erased = new HashMap<>();
 
         /** The value of the key in which clients record that the node may vote. */
@@ -87,7 +89,9 @@ final class QuorumStore extends Store implements Server.Observer {
         }
     }
 
-    /** A quorum has no notes. Each request costs a script on every node, so runs are short, and few have an election. */
+    /**
+     * A quorum has no notes. Each request costs a script on every node, so runs are short, and few have an election.
+     */
     static Scenario scenario(Dice dice) {
         Scenario scenario = Scenario.of(dice)
                 .without(Scenario.Workload.NOTES)
@@ -206,7 +210,9 @@ final class QuorumStore extends Store implements Server.Observer {
         }
     }
 
-    /** Sometimes cuts the network when nodes have voted for different claims, so that replies and withdrawals are lost. */
+    /**
+     * Sometimes cuts the network when nodes have voted for different claims, so that replies and withdrawals are lost.
+     */
     private void aimAtSplitVote(Host host, String lock) {
         long now = simulation.scheduler.now();
         List<Claim> live =

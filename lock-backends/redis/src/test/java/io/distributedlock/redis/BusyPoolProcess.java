@@ -17,7 +17,10 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
-/** Holds a lock while the common pool is occupied and Redis closes the connections. Arguments: the way to connect, and URLs. */
+/**
+ * Holds a lock while the common pool is occupied and Redis closes the connections. Arguments: the way to connect, and
+ * URLs.
+ */
 final class BusyPoolProcess {
 
     private BusyPoolProcess() {}

@@ -46,7 +46,10 @@ public abstract class ClosingTests {
         return acquire.apply(claim).join().orElseThrow();
     }
 
-    /** Repeats an assertion for this long, and fails at its first violation. Awaitility's {@code during} would start over. */
+    /**
+     * Repeats an assertion for this long, and fails at its first violation. Awaitility's {@code during} would start
+     * over.
+     */
     protected static void assertThroughout(Duration time, Runnable assertion) {
         long end = System.nanoTime() + time.toNanos();
         Awaitility.await().timeout(time.plus(TIMEOUT)).until(() -> {

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Redis keeps a lock for the lease that it reported plus the lock-delay, whichever script granted or renewed it. The tests read the
- * expiry from the server, so they can use long leases.
+ * Redis keeps a lock for the lease that it reported plus the lock-delay, whichever script granted or renewed it. The
+ * tests read the expiry from the server, so they can use long leases.
  */
 class RedisExpiryTests extends AbstractRedisTests {
 

@@ -19,7 +19,10 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** A proxy in front of real servers, which routes each script by its first key. It refuses all commands but scripts and PING. */
+/**
+ * A proxy in front of real servers, which routes each script by its first key. It refuses all commands but scripts and
+ * PING.
+ */
 final class RedisProxy implements AutoCloseable {
 
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());

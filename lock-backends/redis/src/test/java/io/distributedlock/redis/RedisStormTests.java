@@ -62,7 +62,9 @@ class RedisStormTests extends ClosingTests implements StormTests {
         SERVERS.resume(primary);
     }
 
-    /** The replica catches up before it is promoted, so nothing is lost. Open connections stay with the former primary. */
+    /**
+     * The replica catches up before it is promoted, so nothing is lost. Open connections stay with the former primary.
+     */
     private void failOver() {
         Redis former = servers.get(primary);
         Redis next = servers.get(1 - primary);

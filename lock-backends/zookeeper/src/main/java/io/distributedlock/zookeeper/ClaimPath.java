@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The path of a claim's node: {@code <lock>/<holder>#<number>}, and {@code <lock>/<holder>#<kind>#<number>} if it is not
- * exclusive, see {@link Place#kind}. ZooKeeper appends the number when it creates the node.
+ * The path of a claim's node: {@code <lock>/<holder>#<number>}, and {@code <lock>/<holder>#<kind>#<number>} if it is
+ * not exclusive, see {@link Place#kind}. ZooKeeper appends the number when it creates the node.
  *
  * @param path the full path
  * @param holderId see {@link HolderId}

@@ -8,12 +8,13 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.data.Stat;
 
 /**
- * The nodes {@code <namespace>/#notes/<bucket>/<hash>}, which list the locks whose note has no text. {@link NoteCleanup} needs them
- * because a list of all locks can exceed the size limit of a reply.
+ * The nodes {@code <namespace>/#notes/<bucket>/<hash>}, which list the locks whose note has no text.
+ * {@link NoteCleanup} needs them because a list of all locks can exceed the size limit of a reply.
  *
- * <p>A bucket also guards its notes. A node that is deleted and created again restarts at version 0, so its version alone would let
- * a paused client overwrite or delete a later note. Each deletion of a note therefore raises the version of its bucket, and each
- * change checks the version that the bucket had before the note was read. Buckets are never deleted.
+ * <p>A bucket also guards its notes. A node that is deleted and created again restarts at version 0, so its version
+ * alone would let a paused client overwrite or delete a later note. Each deletion of a note therefore raises the
+ * version of its bucket, and each change checks the version that the bucket had before the note was read. Buckets are
+ * never deleted.
  */
 final class NoteIndex {
 

@@ -7,9 +7,9 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.zookeeper.data.Stat;
 
 /**
- * Restarts the sequence numbers of a lock after 2³¹ claims. Only a new node has a new counter, and a node can be deleted
- * only without children. So an instance that has seen the overflow creates no more claims for that lock, the queue drains,
- * and the first claim that finds it empty replaces the node.
+ * Restarts the sequence numbers of a lock after 2³¹ claims. Only a new node has a new counter, and a node can be
+ * deleted only without children. So an instance that has seen the overflow creates no more claims for that lock, the
+ * queue drains, and the first claim that finds it empty replaces the node.
  */
 final class Numbering {
 

@@ -166,7 +166,9 @@ final class LocalZooKeeper implements AutoCloseable {
         return since;
     }
 
-    /** Like {@link #requests}, but without the kinds that timers send: their number depends on how long a test takes. */
+    /**
+     * Like {@link #requests}, but without the kinds that timers send: their number depends on how long a test takes.
+     */
     Map<String, Integer> foregroundRequests() {
         Map<String, Integer> since = requests();
         since.remove(CONFIRM);

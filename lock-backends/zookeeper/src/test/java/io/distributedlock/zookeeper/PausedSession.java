@@ -16,7 +16,9 @@ final class PausedSession {
     private final CompletableFuture<Void> paused = new CompletableFuture<>();
     private boolean resumed;
 
-    /** @param kinds requests that the session will send in this order, among others. The pause begins before the last */
+    /**
+     * @param kinds requests that the session will send in this order, among others. The pause begins before the last
+     */
     PausedSession(List<String> kinds) {
         expected = new ArrayDeque<>(kinds);
     }

@@ -40,7 +40,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Another instance acts between a read and the write, delete or watch that depends on it. See also {@link ZooKeeperNoteTests}. */
+/**
+ * Another instance acts between a read and the write, delete or watch that depends on it. See also
+ * {@link ZooKeeperNoteTests}.
+ */
 class ZooKeeperRaceTests {
 
     private static final String NAME = "order";

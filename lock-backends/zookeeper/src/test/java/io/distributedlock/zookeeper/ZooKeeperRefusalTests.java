@@ -27,7 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** ZooKeeper refuses a request, or an administrator deletes a node. The exception names the reason after a few requests. */
+/**
+ * ZooKeeper refuses a request, or an administrator deletes a node. The exception names the reason after a few requests.
+ */
 class ZooKeeperRefusalTests {
 
     /** Requests for one refused claim and its release. */

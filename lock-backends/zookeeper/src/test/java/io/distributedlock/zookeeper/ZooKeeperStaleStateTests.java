@@ -27,8 +27,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A backend does not act on what may be out of date: the data of a follower that lags, or a watch that stays silent. A follower is
- * up to date after a sync or a write of the same session, so these tests check the order of requests.
+ * A backend does not act on what may be out of date: the data of a follower that lags, or a watch that stays silent. A
+ * follower is up to date after a sync or a write of the same session, so these tests check the order of requests.
  */
 class ZooKeeperStaleStateTests {
 

@@ -4,8 +4,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the engine has to know about a call, beyond its requests. Passed in a thread-local, so that it also reaches an engine behind an
- * application's own {@code LockManager}.
+ * What the engine has to know about a call, beyond its requests. Passed in a thread-local, so that it also reaches an
+ * engine behind an application's own {@code LockManager}.
  *
  * @param label appended to the caller's thread name, where holders are listed; empty for an ordinary call
  * @param skipsOutage whether the call has another way to go on during an outage, and so should not wait for its end
@@ -25,8 +25,8 @@ public record CallOptions(String label, boolean skipsOutage) {
     }
 
     /**
-     * Whether a caller or holder is a job or an election, which wait for their locks and hold them at length by design. The label is stored
-     * with each claim, so this also works for other instances.
+     * Whether a caller or holder is a job or an election, which wait for their locks and hold them at length by design.
+     * The label is stored with each claim, so this also works for other instances.
      *
      * @param thread the caller's thread name, as the engine reports it
      */

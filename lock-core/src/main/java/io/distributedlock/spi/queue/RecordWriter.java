@@ -33,8 +33,9 @@ final class RecordWriter {
     /**
      * The record of a lock as this instance last saw it, and when. Usually no other instance has changed it since.
      *
-     * @param mayExpire whether the store read its clock after this version was written. A single read does not prove that: MongoDB and
-     *     MySQL read the clock first. If it is set back before they read the record, a new claim looks expired
+     * @param mayExpire whether the store read its clock after this version was written. A single read does not prove
+     *     that: MongoDB and MySQL read the clock first. If it is set back before they read the record, a new claim
+     *     looks expired
      */
     private record Known(Stored stored, long nanos, boolean mayExpire) {
 

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Not for applications: public only because other packages of this library use it.
  *
  * @param name the value of {@code lock.jdbc.dialect}, and the suffix of the schema scripts
- * @param detectedAs how the driver's product name starts; {@code null} for a database that is not tested, and must be chosen explicitly
+ * @param detectedAs how the driver's product name starts; {@code null} for a database that is not tested, and must be
+ *     chosen explicitly
  * @param clock a query for the time: a timestamp in UTC, or microseconds since 1970
  * @param maxRecord how many characters the record of a lock may have
  * @hidden

@@ -4,7 +4,9 @@ import java.lang.reflect.Method;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** What {@code takeOver = true} requires of a method. Its requirements of the store are checked later in the startup. */
+/**
+ * What {@code takeOver = true} requires of a method. Its requirements of the store are checked later in the startup.
+ */
 final class TakeOverRules {
 
     private TakeOverRules() {}

@@ -1,6 +1,7 @@
 /**
  * Reads the lock annotations of beans and validates them at startup. {@code LockedMethods} caches one
- * {@code LockedMethod} per annotated method. The public types are not for applications: the auto-configuration uses them.
+ * {@code LockedMethod} per annotated method. The public types are not for applications: the auto-configuration uses
+ * them.
  */
 @NullMarked
 package io.distributedlock.aop.declaration;

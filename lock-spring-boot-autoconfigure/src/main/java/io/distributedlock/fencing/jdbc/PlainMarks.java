@@ -11,8 +11,8 @@ import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * The fence table in SQL that every database has (ADR 0042). Resources and holders are stored as hashes, so that no collation can confuse
- * two. A mark's age is measured with the application's clock, like its retention.
+ * The fence table in SQL that every database has (ADR 0042). Resources and holders are stored as hashes, so that no
+ * collation can confuse two. A mark's age is measured with the application's clock, like its retention.
  */
 record PlainMarks(JdbcTemplate jdbc, String table) {
 

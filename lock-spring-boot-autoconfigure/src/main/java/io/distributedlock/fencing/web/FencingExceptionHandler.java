@@ -9,8 +9,8 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
 /**
- * Replies with problem details to requests without a fencing token (428), with an invalid one (400), or with a stale one
- * (412). The application's exception handlers run first.
+ * Replies with problem details to requests without a fencing token (428), with an invalid one (400), or with a stale
+ * one (412). The application's exception handlers run first.
  */
 @RestControllerAdvice
 @Order(Ordered.LOWEST_PRECEDENCE)

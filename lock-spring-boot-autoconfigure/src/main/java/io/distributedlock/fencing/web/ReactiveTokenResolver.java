@@ -7,7 +7,10 @@ import org.springframework.web.reactive.result.method.HandlerMethodArgumentResol
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
-/** Passes the fencing tokens of a request to handlers in Spring WebFlux, as a {@code FencingToken} or a {@code List} of them. */
+/**
+ * Passes the fencing tokens of a request to handlers in Spring WebFlux, as a {@code FencingToken} or a {@code List} of
+ * them.
+ */
 public final class ReactiveTokenResolver implements HandlerMethodArgumentResolver {
 
     private final int epoch;

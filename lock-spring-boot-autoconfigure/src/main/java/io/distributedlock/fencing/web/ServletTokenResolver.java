@@ -8,7 +8,10 @@ import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.method.support.ModelAndViewContainer;
 
-/** Passes the fencing tokens of a request to handlers in Spring MVC, as a {@code FencingToken} or a {@code List} of them. */
+/**
+ * Passes the fencing tokens of a request to handlers in Spring MVC, as a {@code FencingToken} or a {@code List} of
+ * them.
+ */
 public final class ServletTokenResolver implements HandlerMethodArgumentResolver {
 
     private final int epoch;

@@ -10,7 +10,10 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Fails the startup for a database that needs {@code lock.jdbc.dialect}. One that does not answer is reported by the first call. */
+/**
+ * Fails the startup for a database that needs {@code lock.jdbc.dialect}. One that does not answer is reported by the
+ * first call.
+ */
 public final class DialectCheck {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);

@@ -20,8 +20,8 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Copies the connection settings of a Redisson client to a Lettuce client for the locks. Reads them by reflection, because
- * Redisson 3 and 4 declare them in different classes.
+ * Copies the connection settings of a Redisson client to a Lettuce client for the locks. Reads them by reflection,
+ * because Redisson 3 and 4 declare them in different classes.
  */
 public final class RedissonSettings {
 
@@ -196,7 +196,8 @@ public final class RedissonSettings {
     }
 
     /**
-     * Warns if a {@code NameMapper} separates Redisson's keys from those of other environments, because it does not apply to the locks.
+     * Warns if a {@code NameMapper} separates Redisson's keys from those of other environments, because it does not
+     * apply to the locks.
      *
      * @param namespace the namespace that the locks have by default
      */

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.WeakHashMap;
 
 /**
- * The reactive transactions that are open under or around a lock. Such a transaction lives in the Reactor context, which a
- * plain method like {@code leaveNote} or {@code Fence.enter} cannot read.
+ * The reactive transactions that are open under or around a lock. Such a transaction lives in the Reactor context,
+ * which a plain method like {@code leaveNote} or {@code Fence.enter} cannot read.
  */
 public final class ReactiveTransactionRegistry {
 

@@ -27,7 +27,7 @@ record Due(
     }
 
     /** The same due time, with another one waiting behind it. */
-    Due withBacklog() {
+    Due withAnotherBehind() {
         return new Due(time, isByTimer, Duration.ZERO, unrecorded);
     }
 

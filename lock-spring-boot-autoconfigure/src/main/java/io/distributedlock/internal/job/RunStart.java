@@ -4,8 +4,8 @@ import io.distributedlock.Printable;
 import java.time.Instant;
 
 /**
- * The last run that started, stored as {@code due attempts schedule previousSchedule}. Further fields are ignored. It has a separate
- * note, because earlier versions cannot parse additions to {@link JobNote}.
+ * The last run that started, stored as {@code due attempts schedule previousSchedule}. Further fields are ignored. It
+ * has a separate note, because earlier versions cannot parse additions to {@link JobNote}.
  *
  * @param due the run's due time
  * @param attempts runs started since the last one that ended, except those interrupted by a shutdown

@@ -10,9 +10,9 @@
  * <h2>Classes</h2>
  *
  * <ul>
- *   <li><b>Startup.</b> {@code JobProcessor} extends Spring's post-processor, and {@code JobRegistrar} wraps each task in
- *       a {@code JobTask}. A {@code LockedJob} has the tasks of one method. {@code JobCheck} and {@code TaskCheck} reject
- *       jobs that cannot work.
+ *   <li><b>Startup.</b> {@code JobProcessor} extends Spring's post-processor, and {@code JobRegistrar} wraps each task
+ *       in a {@code JobTask}. A {@code LockedJob} has the tasks of one method. {@code JobCheck} and {@code TaskCheck}
+ *       reject jobs that cannot work.
  *   <li><b>Firing.</b> {@code Timetable} finds the {@code Due} time, and {@code Firing} carries it through the proxy.
  *   <li><b>Running.</b> {@code JobRuns} gets what to run as a {@code JobSpec} (name, schedule, lock), a
  *       {@code JobRunner} (this instance's task and scheduler) and a {@code JobBody} (the method). {@code SkipPolicy}
@@ -26,8 +26,10 @@
  * <h2>The path of a firing</h2>
  *
  * <pre>
- * timer   -&gt; JobTask.run      -&gt; proxy -&gt; aop.ScheduledCalls -&gt; Firing.prepare -&gt; JobRuns.run      -&gt; method
- * Standby -&gt; JobTask.takeOver -&gt; proxy -&gt; aop.ScheduledCalls -&gt; Firing.prepare -&gt; JobRuns.takeOver -&gt; method
+ * timer   -&gt; JobTask.run      -&gt; proxy -&gt; aop.ScheduledCalls -&gt; Firing.prepare
+ *         -&gt; JobRuns.run -&gt; method
+ * Standby -&gt; JobTask.takeOver -&gt; proxy -&gt; aop.ScheduledCalls -&gt; Firing.prepare
+ *         -&gt; JobRuns.takeOver -&gt; method
  * </pre>
  *
  * <p>If the lock is taken, {@code JobRuns.run} skips the firing, or passes it to {@code Standby} if the job has

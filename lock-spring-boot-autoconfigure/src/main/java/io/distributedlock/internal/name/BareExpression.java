@@ -15,8 +15,8 @@ import org.springframework.expression.spel.ast.VariableReference;
 import org.springframework.expression.spel.standard.SpelExpressionParser;
 
 /**
- * A name that is SpEL as a whole, as other lock libraries and {@code @Cacheable} expect it. As text, it would be one lock
- * for all calls, or contain quotes.
+ * A name that is SpEL as a whole, as other lock libraries and {@code @Cacheable} expect it. As text, it would be one
+ * lock for all calls, or contain quotes.
  *
  * @param fix the name to write instead
  * @param isCertain whether no program can have meant the name as text

@@ -29,11 +29,12 @@ import org.springframework.util.ObjectUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * The {@code digest} function of lock names: the first 128 bits of the SHA-256 of a value's content. Instances of different
- * versions must agree on it, so the encoding must never change.
+ * The {@code digest} function of lock names: the first 128 bits of the SHA-256 of a value's content. Instances of
+ * different versions must agree on it, so the encoding must never change.
  *
- * <p>The first pass accepts only values with an {@code equals()}. If it fails, a second one also accepts the arguments of controllers. The
- * passes are separate because they disagree about values such as a model or a principal, and the text of the first one must stay.
+ * <p>The first pass accepts only values with an {@code equals()}. If it fails, a second one also accepts the arguments
+ * of controllers. The passes are separate because they disagree about values such as a model or a principal, and the
+ * text of the first one must stay.
  */
 final class Digest {
 

@@ -18,7 +18,10 @@ import org.springframework.expression.spel.ast.InlineList;
 import org.springframework.expression.spel.ast.MethodReference;
 import org.springframework.util.ClassUtils;
 
-/** Rejects a {@code digest()} of a parameter whose type can never be digested, so that it fails at startup instead of in every call. */
+/**
+ * Rejects a {@code digest()} of a parameter whose type can never be digested, so that it fails at startup instead of in
+ * every call.
+ */
 final class DigestCheck {
 
     /** Types whose content is used up by reading it, or arrives later. */

@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** The kinds of controller argument whose fields are not their content. Types are named, because their libraries are optional. */
+/**
+ * The kinds of controller argument whose fields are not their content. Types are named, because their libraries are
+ * optional.
+ */
 enum WebArgument {
 
     /** What the framework supplies, rather than what the client has submitted. */

@@ -7,7 +7,9 @@ import java.util.stream.IntStream;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
 
-/** Connection settings that users expect under {@code lock.*}. The key with the most similar name would mislead them. */
+/**
+ * Connection settings that users expect under {@code lock.*}. The key with the most similar name would mislead them.
+ */
 final class GuessedKeys {
 
     /** @param keys a pattern for the name without dashes, which also covers the keys below it */

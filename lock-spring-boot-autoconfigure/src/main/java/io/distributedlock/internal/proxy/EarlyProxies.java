@@ -16,8 +16,8 @@ import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.Ordered;
 
 /**
- * Gives post-processors the proxy of a locked bean that is part of a circular reference. Spring creates that proxy early
- * and then gives them the bean itself, so scheduled tasks and message listeners would call it without its locks.
+ * Gives post-processors the proxy of a locked bean that is part of a circular reference. Spring creates that proxy
+ * early and then gives them the bean itself, so scheduled tasks and message listeners would call it without its locks.
  */
 public final class EarlyProxies implements SmartInstantiationAwareBeanPostProcessor, BeanFactoryAware, Ordered {
 

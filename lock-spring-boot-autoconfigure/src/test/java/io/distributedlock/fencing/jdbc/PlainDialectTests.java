@@ -124,7 +124,10 @@ class PlainDialectTests {
             });
         }
 
-        /** All holders overlap, as if each had been paused. The run without a fence is only printed, because its losses are a matter of chance. */
+        /**
+         * All holders overlap, as if each had been paused. The run without a fence is only printed, because its losses
+         * are a matter of chance.
+         */
         @Test
         void overlappingHoldersLoseNoUpdate() {
             application(database).run(context -> {

@@ -31,7 +31,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Databases that are not tested. HSQLDB stands in under another name, and Druid's parsers check the statements for each vendor. */
+/**
+ * Databases that are not tested. HSQLDB stands in under another name, and Druid's parsers check the statements for each
+ * vendor.
+ */
 class VendorDialectTests {
 
     private static final String CLOCK = "values unix_millis() * 1000";

@@ -53,7 +53,10 @@ class DigestTests {
         assertThat(Digest.of(new Login("ann", 1))).isNotEqualTo(Digest.of(new Login("ann", 2)));
     }
 
-    /** The first half of the SHA-256 of {@code l(-3:ann5:urn:au(5:a.csv4bf5122f344554c53bde2ebb8cd2b7e3)m(1:al(1:13:"b")))}. */
+    /**
+     * The first half of the SHA-256 of {@code
+     * l(-3:ann5:urn:au(5:a.csv4bf5122f344554c53bde2ebb8cd2b7e3)m(1:al(1:13:"b")))}.
+     */
     @Test
     void textOfWebArgumentsNeverChanges() {
         List<Object> arguments = List.of(

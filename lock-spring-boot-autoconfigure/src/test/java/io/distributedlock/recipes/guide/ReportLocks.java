@@ -8,7 +8,9 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Bean;
 
-/** The second lock manager in docs/locks-in-code.md. Not a {@code @Configuration}, so that no component scan finds it. */
+/**
+ * The second lock manager in docs/locks-in-code.md. Not a {@code @Configuration}, so that no component scan finds it.
+ */
 public class ReportLocks {
 
     @Bean(defaultCandidate = false)

@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** The critical sections of a contention clause, each cut off at the end of its lease. No slow turn excuses an overlap between these. */
+/**
+ * The critical sections of a contention clause, each cut off at the end of its lease. No slow turn excuses an overlap
+ * between these.
+ */
 final class Sections {
 
     private record Section(LockClaim claim, long from, long until) {}

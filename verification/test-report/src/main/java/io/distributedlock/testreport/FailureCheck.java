@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Fails a build with retries if a failure was not followed by a permitted retry that passed. Surefire's verdict is not enough: it
- * counts a class whose {@code @AfterAll} always fails as flaky if one of its tests passed.
+ * Fails a build with retries if a failure was not followed by a permitted retry that passed. Surefire's verdict is not
+ * enough: it counts a class whose {@code @AfterAll} always fails as flaky if one of its tests passed.
  */
 public final class FailureCheck {
 

@@ -15,8 +15,8 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Writes each failure to the {@link Journal}, and each permitted retry that passed. Unlike the {@link RetryGuard}, which is an
- * extension, a listener also sees dynamic tests and every kind of container.
+ * Writes each failure to the {@link Journal}, and each permitted retry that passed. Unlike the {@link RetryGuard},
+ * which is an extension, a listener also sees dynamic tests and every kind of container.
  */
 public final class FailureRecorder implements TestExecutionListener {
 

@@ -8,8 +8,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /**
- * A file to which all test JVMs of one build append what they did. Each line has four tab-separated fields: event, module, subject
- * and detail. The summary and {@code .ci/run} read it.
+ * A file to which all test JVMs of one build append what they did. Each line has four tab-separated fields: event,
+ * module, subject and detail. The summary and {@code .ci/run} read it.
  */
 public final class Journal {
 

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestWatcher;
 
 /**
- * Fails Surefire's rerun of a test unless the {@link RetryPolicy} allows it, and writes each outcome to the {@link Journal}. JUnit
- * registers it for all tests of the modules that depend on this one.
+ * Fails Surefire's rerun of a test unless the {@link RetryPolicy} allows it, and writes each outcome to the
+ * {@link Journal}. JUnit registers it for all tests of the modules that depend on this one.
  */
 public final class RetryGuard
         implements BeforeAllCallback, AfterAllCallback, BeforeEachCallback, TestWatcher, InvocationInterceptor {

@@ -4,12 +4,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Decides which failures allow a retry: timeouts, and servers that did not start. Every other failure is final, so a safety violation
- * needs no marker to be recognized.
+ * Decides which failures allow a retry: timeouts, and servers that did not start. Every other failure is final, so a
+ * safety violation needs no marker to be recognized.
  */
 final class RetryPolicy {
 
-    /** Matches the class name and message of the root cause. By name, because this module depends on none of these libraries. */
+    /**
+     * Matches the class name and message of the root cause. By name, because this module depends on none of these
+     * libraries.
+     */
     private static final Pattern TIMEOUT = Pattern.compile(
             String.join(
                     "|",

@@ -19,7 +19,9 @@ final class Summary {
 
     private Summary() {}
 
-    /** @param arguments the root of the project, when the build started (epoch ms), and whether it ran all fast tests */
+    /**
+     * @param arguments the root of the project, when the build started (epoch ms), and whether it ran all fast tests
+     */
     @SuppressWarnings("SystemOut") // the summary is console output
     public static void main(String[] arguments) throws IOException {
         lines(Path.of(arguments[0]), Long.parseLong(arguments[1]), Boolean.parseBoolean(arguments[2]))

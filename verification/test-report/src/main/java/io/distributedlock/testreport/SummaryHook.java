@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Runs in Maven's JVM before the other modules' tests, and prints the {@link Summary} when that JVM exits. A last module could not do
- * this: Maven skips it after a failure, and prints some forty lines of its own afterwards.
+ * Runs in Maven's JVM before the other modules' tests, and prints the {@link Summary} when that JVM exits. A last
+ * module could not do this: Maven skips it after a failure, and prints some forty lines of its own afterwards.
  */
 public final class SummaryHook {
 

@@ -16,8 +16,8 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /**
- * Sends the same random writes through batches and singly, and compares their results and the stored records with each other and with a
- * map. {@code -Dbatch.seed} selects other writes, and {@code -Dbatch.rounds} more of them.
+ * Sends the same random writes through batches and singly, and compares their results and the stored records with each
+ * other and with a map. {@code -Dbatch.seed} selects other writes, and {@code -Dbatch.rounds} more of them.
  */
 public final class BatchComparison {
 
@@ -36,7 +36,10 @@ public final class BatchComparison {
         /** Writes several records as a batch. */
         List<WriteResult> writeBatch(List<Write> writes) throws Exception;
 
-        /** Breaks the connection of the next write, before or after it arrives. Does nothing unless the backend retries by itself. */
+        /**
+         * Breaks the connection of the next write, before or after it arrives. Does nothing unless the backend retries
+         * by itself.
+         */
         default void resetNextWrite(boolean afterArrival) throws Exception {}
     }
 

@@ -27,7 +27,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChildJvm implements AutoCloseable {
 
-    /** The JUnit resource lock of tests that start several JVMs. Together, they would starve each other and all other tests. */
+    /**
+     * The JUnit resource lock of tests that start several JVMs. Together, they would starve each other and all other
+     * tests.
+     */
     public static final String SEVERAL = "several child JVMs";
 
     /** Options for a fast startup and a small footprint. */

@@ -11,7 +11,10 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.firebirdsql.management.FBManager;
 
-/** The engines of the plain SQL dialect that run inside the test's JVM. Derby and HSQLDB have read locks; Firebird has row versions. */
+/**
+ * The engines of the plain SQL dialect that run inside the test's JVM. Derby and HSQLDB have read locks; Firebird has
+ * row versions.
+ */
 public enum EmbeddedDatabase {
     DERBY,
     HSQLDB,
@@ -36,7 +39,9 @@ public enum EmbeddedDatabase {
         };
     }
 
-    /** The engine is a native library. A connection stays open, because closing the last one shuts the database down. */
+    /**
+     * The engine is a native library. A connection stays open, because closing the last one shuts the database down.
+     */
     private static String firebird(Path file) {
         String url = "jdbc:firebird:embedded:" + file + "?user=sysdba&encoding=UTF8";
         try (FBManager manager = new FBManager("EMBEDDED")) {

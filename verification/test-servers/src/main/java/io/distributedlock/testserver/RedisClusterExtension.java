@@ -76,7 +76,9 @@ public final class RedisClusterExtension extends RedisGroup {
         }
     }
 
-    /** Waits until all servers are up and agree on the masters. A pause can cause a failover even after it has ended. */
+    /**
+     * Waits until all servers are up and agree on the masters. A pause can cause a failover even after it has ended.
+     */
     public void awaitStable() {
         await("stable Cluster").pollDelay(Duration.ZERO).atMost(FORM_TIMEOUT).until(this::isStable);
     }

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Several Redis servers for the tests of a class. They run the {@code redis-server} on the PATH, else the embedded one. With none,
- * the tests are skipped with a printed reason, or fail if the environment has {@code CI=true}.
+ * Several Redis servers for the tests of a class. They run the {@code redis-server} on the PATH, else the embedded one.
+ * With none, the tests are skipped with a printed reason, or fail if the environment has {@code CI=true}.
  */
 abstract class RedisGroup extends ServerExtension {
 

@@ -112,7 +112,10 @@ abstract class ServerProcess {
         directory.delete();
     }
 
-    /** The directory is deleted with the server, so the log of one that has ended by itself is copied into the test reports. */
+    /**
+     * The directory is deleted with the server, so the log of one that has ended by itself is copied into the test
+     * reports.
+     */
     @SuppressWarnings("SystemOut") // the test's output is part of its report
     private void keepLogIfDied() {
         Process last = process;

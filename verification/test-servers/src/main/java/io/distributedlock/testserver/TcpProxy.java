@@ -100,7 +100,10 @@ public final class TcpProxy implements AutoCloseable {
         recording = true;
     }
 
-    /** Sends the recorded requests again on a new connection, as if they were late, and waits until the server closes it. */
+    /**
+     * Sends the recorded requests again on a new connection, as if they were late, and waits until the server closes
+     * it.
+     */
     public void repeatRequests() throws IOException {
         try (Socket server = new Socket(InetAddress.getLoopbackAddress(), serverPort)) {
             server.getOutputStream().write(recorded.toByteArray());

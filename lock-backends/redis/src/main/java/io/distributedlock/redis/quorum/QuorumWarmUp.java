@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Waits once, at the start of a client, for nodes that are reachable but have not been observed for long enough to vote (see
- * {@link RunningTime}). Does not wait for nodes that are down.
+ * Waits once, at the start of a client, for nodes that are reachable but have not been observed for long enough to vote
+ * (see {@link RunningTime}). Does not wait for nodes that are down.
  */
 final class QuorumWarmUp {
 

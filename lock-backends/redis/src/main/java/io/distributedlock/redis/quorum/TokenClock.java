@@ -20,7 +20,9 @@ final class TokenClock {
         this.micros = micros;
     }
 
-    /** Returns a new token even if the clock has not advanced, because a withdrawal of the last one may be in flight. */
+    /**
+     * Returns a new token even if the clock has not advanced, because a withdrawal of the last one may be in flight.
+     */
     synchronized long next() {
         last = Math.max(last + 1, micros.getAsLong() + correction);
         return last;

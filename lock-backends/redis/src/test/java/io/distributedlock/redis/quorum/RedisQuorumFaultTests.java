@@ -253,7 +253,10 @@ class RedisQuorumFaultTests extends ClosingTests {
         }
     }
 
-    /** Works and renews until {@code end}. Returns when the work ended, or the deadline of the lease if that was earlier. */
+    /**
+     * Works and renews until {@code end}. Returns when the work ended, or the deadline of the lease if that was
+     * earlier.
+     */
     private static long hold(RedisQuorumLockBackend backend, LockGrant grant, long end, AtomicBoolean ended) {
         long deadline = grant.validFromNanos() + grant.lease().toNanos();
         while (true) {

@@ -18,7 +18,9 @@ import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggerConfiguration;
 import org.springframework.boot.logging.LoggingSystem;
 
-/** Runs the job code on real engines in virtual time. {@link Ledger} has the invariants, {@link Simulation} the faults. */
+/**
+ * Runs the job code on real engines in virtual time. {@link Ledger} has the invariants, {@link Simulation} the faults.
+ */
 @Isolated("changes a log level")
 class JobSimulationTests {
 

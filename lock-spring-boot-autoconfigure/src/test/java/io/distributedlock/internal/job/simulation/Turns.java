@@ -8,7 +8,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Threads for code that blocks. Only one of them, or the event loop, runs at a time, so the seed decides their order. */
+/**
+ * Threads for code that blocks. Only one of them, or the event loop, runs at a time, so the seed decides their order.
+ */
 final class Turns {
 
     /** Unwinds the threads that are still blocked when the simulation ends. */

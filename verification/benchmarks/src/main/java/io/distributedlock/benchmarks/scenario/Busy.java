@@ -16,8 +16,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * A busy application, in which each call locks a new name. The ratio is our throughput divided by the peer's in the same
- * round.
+ * A busy application, in which each call locks a new name. The ratio is our throughput divided by the peer's in the
+ * same round.
  *
  * @param peer the adapter of the library that is usually used with this store
  */

@@ -36,8 +36,8 @@ public final class Store {
      * Describes a store.
      *
      * @param leftovers a query for stored data that must disappear once all locks are free
-     * @param arguments the arguments of the instances' {@code main} method. In them, each instance gets its own proxy in
-     *     place of each {@code 127.0.0.1:port}
+     * @param arguments the arguments of the instances' {@code main} method. In them, each instance gets its own proxy
+     *     in place of each {@code 127.0.0.1:port}
      */
     public static Store of(Callable<? extends Collection<String>> leftovers, String... arguments) {
         return new Store(leftovers, List.of(arguments));

@@ -30,8 +30,8 @@ import org.awaitility.Awaitility;
  * Three instances compete for locks while two of them and the servers suffer faults. The third is always there to take
  * their locks, and runs the released version if {@code lock.released} names the folder with its jars.
  *
- * <p>{@link #verify()} asserts safety, and {@link #awaitRecovery()} progress. Both failures are final. What a slow machine can delay
- * before that is awaited, and fails with a timeout that may be retried.
+ * <p>{@link #verify()} asserts safety, and {@link #awaitRecovery()} progress. Both failures are final. What a slow
+ * machine can delay before that is awaited, and fails with a timeout that may be retried.
  */
 public final class Storm implements AutoCloseable {
 
@@ -153,7 +153,10 @@ public final class Storm implements AutoCloseable {
         require("No claim is left in the store", () -> awaitNone("leftovers", this::leftovers));
     }
 
-    /** A hang, a leak and starvation are intermittent, so a retry would hide them. The timeout is no cause, or it would allow one. */
+    /**
+     * A hang, a leak and starvation are intermittent, so a retry would hide them. The timeout is no cause, or it would
+     * allow one.
+     */
     static void require(String progress, Runnable wait) {
         try {
             wait.run();

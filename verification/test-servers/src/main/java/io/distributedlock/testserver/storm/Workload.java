@@ -92,15 +92,17 @@ final class Workload {
         }
     }
 
-    /** Acquires the same lock again, sometimes for so long that a late request about the previous claim meets the hold. */
+    /**
+     * Acquires the same lock again, sometimes for so long that a late request about the previous claim meets the hold.
+     */
     void takeTurn(String name) {
         LockSupport.parkNanos(millisUpTo(150).toNanos());
         acquire(LockRequest.of(name).waitTime(StormProcess.LEASE), millisUpTo(random.nextBoolean() ? 5 : 400));
     }
 
     /**
-     * Acquires a lock that nobody else uses, and checks that the store keeps it until the release. A cleanup of the previous
-     * claim is most likely to remove this one if the lock is free for about as long as a reply takes.
+     * Acquires a lock that nobody else uses, and checks that the store keeps it until the release. A cleanup of the
+     * previous claim is most likely to remove this one if the lock is free for about as long as a reply takes.
      */
     void reacquire(String name) {
         LockSupport.parkNanos(Instance.DISTANCE.minus(millisUpTo(15)).toNanos());

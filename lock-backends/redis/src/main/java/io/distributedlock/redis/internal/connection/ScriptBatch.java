@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * immediately, and accepts more requests until the client encodes it. A batch therefore has one request on an idle
  * connection, and many on a busy one.
  *
- * <p>Releases run first: an acquire that follows the release of its lock finds it free. The release of an acquire that has
- * no reply yet leaves a tombstone, and such a release is never part of a batch.
+ * <p>Releases run first: an acquire that follows the release of its lock finds it free. The release of an acquire that
+ * has no reply yet leaves a tombstone, and such a release is never part of a batch.
  */
 final class ScriptBatch extends CommandArgs<String, String> implements EvalCommand<List<Object>> {
 

@@ -6,10 +6,11 @@ import io.lettuce.core.cluster.SlotHash;
 import io.lettuce.core.codec.CRC16;
 
 /**
- * Computes the hash slot of a key, and finds a hash tag for any slot. The tags name stored keys, so they must never change.
+ * Computes the hash slot of a key, and finds a hash tag for any slot. The tags name stored keys, so they must never
+ * change.
  *
- * <p>CRC16 is linear: the slot of a prefix and six digits is the slot of the prefix and six zero bytes, XOR the slot of the
- * digits alone. So one table serves all prefixes.
+ * <p>CRC16 is linear: the slot of a prefix and six digits is the slot of the prefix and six zero bytes, XOR the slot of
+ * the digits alone. So one table serves all prefixes.
  */
 final class HashSlots {
 
