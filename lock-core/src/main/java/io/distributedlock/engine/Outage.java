@@ -1,6 +1,5 @@
 package io.distributedlock.engine;
 
-import io.distributedlock.internal.Durations;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -25,7 +24,6 @@ final class Outage {
     private final Set<Waiter> waiting = new LinkedHashSet<>();
     private volatile @Nullable Probe failed;
     private volatile boolean ended;
-    
 
     Outage(long since) {
         this.since = since;

@@ -27,7 +27,11 @@ record OutageLog(LockBackend backend, Outages outages, Failures failures, Engine
                     Durations.approximately(outage.duration(now)),
                     reason);
         } else {
-            log.warn("{} is still failing {}. Last cause: {}", store, outage.counts.summary(outage.duration(now)), reason);
+            log.warn(
+                    "{} is still failing {}. Last cause: {}",
+                    store,
+                    outage.counts.summary(outage.duration(now)),
+                    reason);
         }
     }
 

@@ -1,7 +1,5 @@
 package io.distributedlock.engine;
 
-import java.util.function.UnaryOperator;
-import io.distributedlock.spi.Renewal;
 import static java.time.Duration.ZERO;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
@@ -16,11 +14,13 @@ import io.distributedlock.engine.SwitchableBackend.Line;
 import io.distributedlock.internal.lease.CallOptions;
 import io.distributedlock.internal.lease.EngineDiagnostics;
 import io.distributedlock.internal.lease.EngineWiring;
+import io.distributedlock.spi.Renewal;
 import io.distributedlock.spi.support.Causes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

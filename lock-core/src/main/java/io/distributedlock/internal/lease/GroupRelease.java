@@ -2,8 +2,8 @@ package io.distributedlock.internal.lease;
 
 import io.distributedlock.Lease;
 import io.distributedlock.ReleaseOutcome;
-import io.distributedlock.internal.Blocking;
 import io.distributedlock.internal.BatchScope;
+import io.distributedlock.internal.Blocking;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

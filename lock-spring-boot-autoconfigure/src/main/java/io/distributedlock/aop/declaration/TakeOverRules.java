@@ -17,7 +17,8 @@ final class TakeOverRules {
      */
     static void check(Method method, MergedAnnotations annotations, boolean isAsync, long locks) {
         if (isAsync) {
-            throw new InvalidLockException(method, 
+            throw new InvalidLockException(
+                    method,
                     "takeOver = true needs a call by the scheduler, but @Async calls the method on another thread",
                     "Remove @Async, and set spring.task.scheduling.pool.size to the number of jobs that run at a time");
         }
@@ -25,12 +26,14 @@ final class TakeOverRules {
             throw withoutDueTimes(method);
         }
         if (annotations.isPresent("net.javacrumbs.shedlock.spring.annotation.SchedulerLock")) {
-            throw new InvalidLockException(method, 
+            throw new InvalidLockException(
+                    method,
                     "takeOver = true would record a run as done that @SchedulerLock has skipped",
                     "Deploy @ScheduledLock without takeOver to all instances first. Then remove @SchedulerLock and set takeOver");
         }
         if (locks != 1) {
-            throw new InvalidLockException(method, 
+            throw new InvalidLockException(
+                    method,
                     "takeOver = true needs exactly one lock, whose store records the last run",
                     "Name one lock, or remove takeOver");
         }

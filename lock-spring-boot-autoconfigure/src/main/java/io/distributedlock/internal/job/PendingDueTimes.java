@@ -1,7 +1,7 @@
 package io.distributedlock.internal.job;
 
-import io.distributedlock.internal.Backoff;
 import io.distributedlock.Lease;
+import io.distributedlock.internal.Backoff;
 import io.distributedlock.internal.job.JobRecords.RecordUnavailable;
 import java.time.Duration;
 import java.util.Collection;

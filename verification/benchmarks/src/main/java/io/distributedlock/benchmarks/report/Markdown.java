@@ -13,7 +13,8 @@ final class Markdown {
     private Markdown() {}
 
     static String of(List<String> header, List<Section> sections) {
-        StringBuilder text = new StringBuilder("# Results\n\nHow to read them: verification/benchmarks/README.md. \n\n");
+        StringBuilder text =
+                new StringBuilder("# Results\n\nHow to read them: verification/benchmarks/README.md. \n\n");
         header.forEach(line -> text.append("- ").append(line).append('\n'));
 
         sections.forEach(section -> append(text, section));

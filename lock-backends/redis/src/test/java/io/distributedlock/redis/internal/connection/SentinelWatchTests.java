@@ -182,7 +182,8 @@ class SentinelWatchTests extends ClosingTests {
                     .atMost(Duration.ofMinutes(1))
                     .until(() -> {
                         // A replica may still deliver an old announcement of the others, which corrects this Sentinel.
-                        if (!Integer.toString(port(former)).equals(behind.master("main").get("port"))) {
+                        if (!Integer.toString(port(former))
+                                .equals(behind.master("main").get("port"))) {
                             monitor(0, former);
                         }
                         return !byOne.isOpen();
