@@ -30,14 +30,14 @@ expect_tests() { # JOURNAL PATTERN,...
   IFS=, read -r -a patterns <<< "$2"
   for pattern in "${patterns[@]}"; do
     grep -q $'^PASSED\t[^\t]*\t'"$(sed 's/\*/[^.]*/g; s/\$/[$]/g' <<< "$pattern")[\$.]" "$1" ||
-      fail "No test of $pattern ran. If it was renamed, rename it in .ci/run, too."
+      fail "No test of $pattern ran. If it was renamed, rename it in .ci/lanes.sh, too."
   done
 }
 
 # For tests that may be in lock-core, which writes no journal.
 expect_report() { # MODULE CLASS
   grep -q -s -E '<testsuite .* tests="[1-9]' "$1"/target/surefire-reports/TEST-*."$2".xml ||
-    fail "No test of $2 ran. If it was renamed, rename it in .ci/run, too."
+    fail "No test of $2 ran. If it was renamed, rename it in .ci/lanes.sh, too."
 }
 
 # The applications in verification/smoke have only the published jars, so they write no journal.
@@ -46,9 +46,10 @@ expect_smoke_tests() { # BOOT-VERSION CLASS,...
   IFS=, read -r -a classes <<< "$2"
   does_without MongoDB || [[ ,$2, != *,StoreTests,* ]] || classes+=('StoreTests$MongoDb')
   for class in "${classes[@]}"; do
-    cases=$(grep -h -A 1 -F "classname=\"smoke.$class\"" verification/smoke/*/target/"$1"/surefire-reports/TEST-*.xml) &&
+    cases=$(find verification/smoke -path "*/target/$1/surefire-reports/TEST-*.xml" -exec cat {} + |
+      grep -A 1 -F "classname=\"smoke.$class\"") &&
       [[ $cases != *'<skipped'* ]] ||
-      fail "$class did not run with Spring Boot $1. If it was renamed, rename it in .ci/run, too." || return
+      fail "$class did not run with Spring Boot $1. If it was renamed, rename it in .ci/lanes.sh, too." || return
   done
 }
 

@@ -1,50 +1,161 @@
-# Lanes are sequences of steps that run concurrently, each in its own copy of the checkout under $work. The steps of the
-# lane NAME are in the function lane_NAME.
+# The lanes of .ci/run. The steps of the lane NAME are in the function lane_NAME, and the workflow has a job for each.
 
-declare -A running_lanes=()
-failed_lanes=()
+lanes_with_servers=(redis-zookeeper etcd mongodb databases faults applications server-versions jdk25 spring-boot)
+lanes=(verify lint site simulations "${lanes_with_servers[@]}" release)
 
-start_lane() { # NAME
-  step "Starting the lane '$1'. Its output is in $work/$1.log, and follows when it has finished"
-  cp -a . "$work/$1"
-  (cd "$work/$1"; "lane_$1"; step "The lane '$1' has passed") > "$work/$1.log" 2>&1 &
-  running_lanes[$1]=$!
+on() { # NAME DIRECTORY TESTS
+  if ! does_without "$1"; then
+    step "The same tests on $1"
+    PATH=$2:$PATH build "${slow[@]}" test -Dtests.plain='any() | none()' -am -pl lock-spring-boot-autoconfigure -Dtest="$3"
+    expect_tests $journal "$3"
+  fi
 }
 
-finish_lane() { # NAME
-  wait "${running_lanes[$1]}" || failed_lanes+=("$1")
-  unset "running_lanes[$1]"
-  cat "$work/$1.log"
+with_boot() { # VERSION TESTS ARGUMENT...
+  step "The installed jars in applications with Spring Boot $1"
+  build -T1 -f verification/smoke/pom.xml clean test -Dspring-boot.version="$1" -Dtest="${2//,/*,}*" -Dsurefire.failIfNoSpecifiedTests=false \
+    -Dlock.released="$(cat "$work/released")" "${@:3}"
+  expect_smoke_tests "$1" "$2"
 }
 
-# Only for lanes without timeouts: a busy machine may not run them for minutes.
-use_idle_time_only() {
-  chrt --idle --pid 0 $BASHPID || renice -n 19 -p $BASHPID
+# The slow tests are divided by package. `applications` runs all packages that no other lane names.
+core_packages=(election engine spi testkit testserver redis zookeeper)
+other_packages=(etcd mongodb jdbc faults)
+
+slow_tests_in() { # PACKAGE...
+  step "Slow tests in: $*"
+  build "${slow[@]}" test "${slow_profiles[@]}" -Dtests.integrations=integrations -am -pl lock-spring-boot-autoconfigure \
+    -Dsurefire.includes="$(printf 'io/distributedlock/%s/**/*Test*.java,' "$@")"
 }
 
-stop_lanes() {
-  local pid
-  for pid in "${running_lanes[@]}"; do
-    stop_with_descendants "$pid"
-  done
+lane_verify() {
+  step "./mvnw verify as a new contributor runs it: no installed server, no retries"
+  (unset CI; LOCK_TEST_HIDE_SERVERS=true build verify)
+  expect_no_installed_server $journal
+  expect_tests_of_each_store $journal
 }
 
-stop_with_descendants() { # PID
-  local child children
-  children=$(pgrep -P "$1") || true
-  kill "$1" 2> /dev/null || true # it may have ended
-  for child in $children; do
-    stop_with_descendants "$child"
-  done
+# A newer compiler finds more: the null checks of generics need the type annotations that javac 17 drops from class files.
+lane_lint() {
+  does_without JDK-25 || export JAVA_HOME=$jdk25
+  step "All checks of Error Prone, on the tests too"
+  goal=(test-compile -Dspotless.check.skip -Dcheckstyle.skip -Denforcer.skip)
+  if $all; then goal=(verify -DskipTests); fi
+  build -T1 -Pbuild-server clean "${goal[@]}"
 }
 
-expect_no_failed_lane() {
-  local lane
-  for lane in "${failed_lanes[@]}"; do
-    echo "The lane '$lane' failed in this step, and ended with these lines:"
-    grep '^== ' "$work/$lane.log" | tail -n 1
-    tail -n 20 "$work/$lane.log"
-    echo "Its test reports are in $work/$lane."
-  done
-  [ ${#failed_lanes[@]} -eq 0 ]
+lane_site() {
+  step "The manual and the Javadoc, without broken links"
+  PATH=$PATH:$servers/mkdocs-material/bin .ci/site
+}
+
+lane_simulations() {
+  step "The simulations, with more seeds"
+  simulate() { # MODULE CLASS SEEDS
+    rm -rf "$1/target/surefire-reports"
+    build test -Pcompiled -am -pl "$1" -Dtest="$2" -Dsimulation.seeds="$3" -Dtests.jvm=-XX:+UseSerialGC
+    expect_report "$1" "$2"
+  }
+  simulate lock-core SimulationTests 3000
+  simulate lock-backends/redis RedisSimulationTests 150
+  simulate lock-spring-boot-autoconfigure JobSimulationTests 200
+
+  step "Interleavings of the engine's threads (Lincheck)"
+  build test -Pcompiled,interleavings -pl lock-core "${selection[@]}"
+}
+
+lane_redis-zookeeper() {
+  slow_tests_in "${core_packages[@]}"
+  expect_tests $journal "$(echo {Redis,ZooKeeper}{MixedVersion,Storm}Tests | tr ' ' ,)"
+  expect_tests $journal RedisClusterStormTests,RedisSentinelStormTests,RedisQuorumStormTests,RedisStormControlTests
+}
+
+lane_etcd() {
+  slow_tests_in etcd
+  expect_tests $journal EtcdMixedVersionTests,EtcdStormTests
+}
+
+lane_mongodb() {
+  slow_tests_in mongodb
+  does_without MongoDB || expect_tests $journal MongoMixedVersionTests,MongoStormTests
+}
+
+lane_databases() {
+  slow_tests_in jdbc
+  expect_tests $journal DatabaseMixedVersionTests,DatabaseStormTests
+}
+
+lane_faults() {
+  slow_tests_in faults
+  expect_tests $journal RolledOutJobTests,RolledOutJobRecordTests
+}
+
+lane_applications() {
+  step "Slow tests of applications, and the released version's programs and settings"
+  build "${slow[@]}" verify "${slow_profiles[@]}" -Pintegrations \
+    -Dsurefire.excludes="$(printf 'io/distributedlock/%s/**,' "${core_packages[@]}" "${other_packages[@]}")"'**/*$*'
+  expect_tests $journal ReleasedProgramTests,CorrectnessWithJpaTests,CoroutineTests,OverlapTests
+}
+
+lane_server-versions() {
+  redis='RedisLockBackendContractTests,RedisLockManagerContractTests,RedisErrorTests,RedisHealthCheckTests,RedisFenceTests'
+  on Redis-7 /usr/bin "$redis"
+  on Redis-8 $servers/redis-server/bin "$redis,RedisStormTests,RedisRestartTests"
+  on Valkey $servers/valkey-server/bin "$redis,RedisStormTests,RedisRestartTests"
+  on PostgreSQL-18 $servers/postgresql/bin \
+    'Server*ContractTests$OnPostgres,DatabaseStormTests$OnPostgres,RestartTests$OnPostgres,JdbcFenceOnPostgresTests'
+}
+
+lane_jdk25() {
+  if ! does_without JDK-25; then
+    step "The engine on each store, jobs and shutdown with JDK 25, including virtual threads"
+    on_virtual_threads='*LockManager*,ScheduledJobTests,TaskShutdownTests,OverlapTests'
+    JAVA_HOME=$jdk25 build "${slow[@]}" test -Ptiming -Dtests.plain='!(faults | stores | topologies)' \
+      -Dtest="$on_virtual_threads" -pl lock-spring-boot-autoconfigure -am
+    expect_tests $journal "$on_virtual_threads"
+    if $all; then
+      step "The tests of the core with JDK 25"
+      JAVA_HOME=$jdk25 build test -Pcompiled -pl lock-core
+    fi
+  fi
+}
+
+lane_spring-boot() {
+  published=(-Dmaven.test.skip -P-build-server -pl '!sample-app,!verification/benchmarks')
+  if $all; then
+    step "Jars, sources, Javadoc and SBOM as for a release; two builds give the same jars"
+    release=("${published[@]}" -Prelease -Dmdep.analyze.skip -Dspotless.check.skip)
+    build clean install "${release[@]}"
+    jars() {
+      find . -path '*/target/lock-*.jar' -not -path './verification/benchmarks/*' -exec sha256sum {} + | sort -k 2
+    }
+    first=$(jars)
+    build clean package "${release[@]}"
+    diff <(echo "$first") <(jars)
+  else
+    build install -Pcompiled,release -Dmaven.javadoc.skip -Dmaven.source.skip "${published[@]}" # with the SBOMs
+  fi
+
+  small=LinkTests,SmokeApplicationTests
+  full=$small,StarterTests,StoreTests,FeatureTests,TwoInstancesTests,JdbcSliceTests,WebMvcSliceTests,TestLocksTests
+  full+=,RedissonSettingsTests,RollingMigrationTests,MovedShopTests,UnusualBeansTests
+  if $all; then with_boot 3.5.16 $full,DifferentialTests; else with_boot 3.5.16 $full; fi
+  with_boot 4.2.0 $full,DifferentialTests,SbomTests -Dsmoke.peer=3.5.16
+  if $all; then
+    with_boot 3.4.13 UnsupportedVersionTests -pl minimal -Pboot3 -Dspring-boot.aot.skip
+    with_boot 4.0.10 $small -pl links,minimal
+    with_boot 4.1.3 $small -pl links,minimal
+  fi
+}
+
+lane_release() {
+  if $all; then
+    step "Model checks of the protocols"
+    build verify -Pmodel -pl docs/model
+
+    step "A dry run of a release"
+    .ci/release "$(sed -n 's/^## \([0-9][^ ]*\).*/\1/p' CHANGELOG.md | sed -n 1p)" --dry-run
+  else
+    step "The lane 'release' has steps only with --all"
+  fi
 }

@@ -11,14 +11,25 @@ on:
         default: false
 permissions:
   contents: read
+concurrency:
+  group: build-${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 jobs:
-  everything:
+  lane:
+    name: ${{ matrix.lane }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # The lanes of .ci/lanes.sh.
+        lane: [verify, lint, site, simulations, redis-zookeeper, etcd, mongodb, databases, faults, applications, server-versions, jdk25, spring-boot, release]
+        exclude:
+          - lane: ${{ inputs.all && 'none' || 'release' }}
     runs-on: ubuntu-latest
     # Debian 12's packages are the tested versions in docs/backends.md.
     container:
       image: debian:12
       options: --init --shm-size=8g
-    timeout-minutes: ${{ inputs.all && 150 || 90 }}
+    timeout-minutes: 60
     steps:
       - run: apt-get -q update && apt-get -q install -y --no-install-recommends bzip2 ca-certificates curl git gpg gpg-agent procps unzip zip
       - uses: actions/checkout@v5
@@ -34,8 +45,18 @@ jobs:
             25
             17
           cache: maven
-      # For MongoDB, MySQL, Valkey, and the latest Redis and PostgreSQL.
+      # For MongoDB, MySQL, Valkey, and the latest Redis and PostgreSQL, and MkDocs.
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      - run: .ci/run ${{ inputs.all && '--all' || '' }}
+      - run: .ci/run ${{ inputs.all && '--all' || '' }} ${{ matrix.lane }}
+      - name: Keep the test reports
+        if: ${{ !cancelled() }}
+        uses: actions/upload-artifact@v4
+        with:
+          name: test-reports-${{ matrix.lane }}
+          path: |
+            **/surefire-reports/
+            target/test-journal.tsv
+          if-no-files-found: ignore
+          retention-days: 14
