@@ -1,0 +1,28 @@
+version: 2
+updates:
+  - package-ecosystem: maven
+    directory: /
+    schedule:
+      interval: weekly
+    groups:
+      maven-plugins:
+        patterns: ['*-plugin']
+    ignore:
+      # pom.xml says why these are pinned.
+      - dependency-name: io.etcd:jetcd-core
+      - dependency-name: com.google.errorprone:error_prone_core
+      - dependency-name: com.uber.nullaway:nullaway
+  - package-ecosystem: github-actions
+    directory: /
+    schedule:
+      interval: monthly
+    groups:
+      actions:
+        patterns: ['*']
+  - package-ecosystem: pip
+    directory: /docs/site
+    schedule:
+      interval: monthly
+    ignore:
+      - dependency-name: mkdocs
+        update-types: ['version-update:semver-major']
