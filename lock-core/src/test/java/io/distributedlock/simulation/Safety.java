@@ -34,8 +34,8 @@ final class Safety {
     }
 
     /**
-     * Exempts the current claims from the checks. This is the only overlap that docs/backends.md allows for these
-     * faults: when the store's clock steps forward, the claims that are in the store at that moment expire early.
+     * Exempts the current claims from the checks. This is the only overlap that docs/reference/stores.md allows for
+     * these faults: when the store's clock steps forward, the claims that are in the store at that moment expire early.
      */
     void excuseCurrentClaims() {
         simulation.store.allClaims().forEach(claim -> excused.add(claim.holder()));

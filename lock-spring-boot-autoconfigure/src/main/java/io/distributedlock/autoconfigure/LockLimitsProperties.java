@@ -15,7 +15,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     Further calls fail immediately with a LockBackendException. Default is 50000, or one per 10 kB of the maximum
  *     heap if that is less.
  * @param maxWaitingCallsInOutage How many calls may keep waiting once the store has been failing for longer than their
- *     wait time. Further calls fail immediately with a LockBackendException.
+ *     wait time, and at least 3 s. Further calls fail immediately with a LockBackendException.
  */
 @ConfigurationProperties("lock.limits")
 public record LockLimitsProperties(

@@ -1,11 +1,14 @@
 package io.distributedlock.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.distributedlock.Lease;
+import io.distributedlock.LockBackendException;
 import io.distributedlock.LockManager;
 import io.distributedlock.LockRequest;
 import io.distributedlock.annotation.LockClient;
+import io.distributedlock.recipes.guide.SecuredZooKeeper;
 import io.distributedlock.spi.LockBackend;
 import io.distributedlock.testserver.ZooKeeperServerExtension;
 import java.time.Duration;
@@ -86,6 +89,19 @@ class ZooKeeperLockAutoConfigurationTests {
                     assertThat(address(context)).contains(zookeeper.connectString());
                     locks(context);
                 });
+    }
+
+    @Test
+    void theGuidesClientKeepsOtherUsersOut() {
+        ApplicationContextRunner secured = application
+                .withUserConfiguration(SecuredZooKeeper.class)
+                .withPropertyValues("shop.zookeeper=" + zookeeper.connectString(), "lock.zookeeper.root=/secured");
+
+        secured.withPropertyValues("shop.login=shop:secret").run(context -> locks(context));
+        secured.withPropertyValues("shop.login=shop:wrong", "lock.wait-time=0")
+                .run(context -> assertThatThrownBy(() -> locks(context))
+                        .isInstanceOf(LockBackendException.class)
+                        .hasStackTraceContaining("NoAuth"));
     }
 
     @Test

@@ -51,7 +51,7 @@ record Combination(Way way, Phase phase, Ending ending, Caller caller) {
         };
     }
 
-    /** Whether no library can keep the next holder out. docs/holding.md lists these cases. */
+    /** Whether no library can keep the next holder out. docs/reference/holding.md lists these cases. */
     boolean mayOverlap() {
         boolean isCancelled = ending == Ending.CANCELLATION
                 || (way.isStream() && (ending == Ending.TIMEOUT || ending == Ending.INTERRUPT));

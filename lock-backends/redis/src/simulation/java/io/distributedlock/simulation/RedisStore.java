@@ -102,7 +102,7 @@ final class RedisStore extends Store implements Server.Observer {
         server.clockStepped();
     }
 
-    /** The lost claims may overlap with later ones, as docs/backends.md says. Tokens must still increase. */
+    /** The lost claims may overlap with later ones, as docs/reference/stores.md says. Tokens must still increase. */
     @Override
     void restart(long nanos) {
         simulation.safety.excuseCurrentClaims();
