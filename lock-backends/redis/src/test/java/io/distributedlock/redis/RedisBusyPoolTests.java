@@ -35,6 +35,7 @@ class RedisBusyPoolTests {
     @RegisterExtension
     static final RedisServerExtension REDIS = RedisServerExtension.own();
 
+    @Tag("faults")
     @ParameterizedTest
     @ValueSource(strings = {"uri", "client"})
     void aLockSurvivesAReconnect(String way) throws IOException {
