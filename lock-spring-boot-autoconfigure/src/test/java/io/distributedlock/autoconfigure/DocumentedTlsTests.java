@@ -8,8 +8,11 @@ import io.distributedlock.LockManager;
 import io.distributedlock.LockRequest;
 import io.distributedlock.testserver.RedisServerExtension;
 import io.distributedlock.testserver.ZooKeeperServerExtension;
+import java.io.OutputStream;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -50,6 +53,20 @@ class DocumentedTlsTests {
         return URI.create(proxy.url()).getPort();
     }
 
+    /** ZooKeeper trusts only entries without a private key. */
+    private static Path trustStoreFor(Path keyStore) throws Exception {
+        char[] password = TlsProxy.PASSWORD.toCharArray();
+        KeyStore keys = KeyStore.getInstance(keyStore.toFile(), password);
+        KeyStore trusted = KeyStore.getInstance("PKCS12");
+        trusted.load(null, password);
+        trusted.setCertificateEntry("server", keys.getCertificate(keys.aliases().nextElement()));
+        Path file = keyStore.resolveSibling("truststore.p12");
+        try (OutputStream out = Files.newOutputStream(file)) {
+            trusted.store(out, password);
+        }
+        return file;
+    }
+
     @Test
     void redisUsesTheSslBundleOfSpringData(@TempDir Path directory) throws Exception {
         Path store = directory.resolve("localhost.p12");
@@ -81,7 +98,7 @@ class DocumentedTlsTests {
                     .withSystemProperties(
                             "zookeeper.client.secure=true",
                             "zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty",
-                            "zookeeper.ssl.trustStore.location=" + store,
+                            "zookeeper.ssl.trustStore.location=" + trustStoreFor(store),
                             "zookeeper.ssl.trustStore.password=" + TlsProxy.PASSWORD)
                     .run(DocumentedTlsTests::locks);
         }
