@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,7 +55,7 @@ class StarterTests {
     @Test
     void locksAMethod() throws IOException {
         if (BACKENDS.get(0).equals("jdbc")) {
-            assertLocks("--lock.backend=jdbc");
+            assertLocks("--lock.backend=jdbc", "H2");
             return;
         }
         String port;
@@ -68,16 +67,15 @@ class StarterTests {
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try {
-            assertLocks("--lock.redis.url=redis://127.0.0.1:" + port);
+            assertLocks("--lock.redis.url=redis://127.0.0.1:" + port, "Redis at");
         } finally {
             redis.destroy();
         }
     }
 
-    private static void assertLocks(String setting) {
+    private static void assertLocks(String setting, String store) {
         try (ConfigurableApplicationContext application = SpringApplication.run(Application.class, setting)) {
-            String backend = application.getBean(LockBackend.class).getClass().getSimpleName();
-            assertThat(backend.toLowerCase(Locale.ROOT)).startsWith(BACKENDS.get(0));
+            assertThat(application.getBean(LockBackend.class).description()).containsIgnoringCase(store);
             Orders orders = application.getBean(Orders.class);
             LockRequest order = LockRequest.of("order:7").waitTime(Duration.ofMinutes(1));
             Lease other = application.getBean(LockManager.class).acquireAsync(order).join();
