@@ -59,6 +59,21 @@ class RecipesTests {
     }
 
     @Test
+    void takenLockReturnsTheCachedPrice() {
+        application(
+                (context, locks) -> {
+                    Recipes.Prices prices = context.getBean(Recipes.Prices.class);
+                    assertThat(prices.price("tea")).isEqualTo(1);
+                    try (Lease other = Locking.anotherHolderOf("price:tea", locks)) {
+                        assertThat(other.isHeld()).isTrue();
+                        assertThat(prices.price("tea")).isEqualTo(1);
+                    }
+                    assertThat(prices.price("tea")).isEqualTo(2);
+                },
+                Recipes.Prices.class);
+    }
+
+    @Test
     void eachUserGetsOneDigestPerHour() {
         application(
                 (context, locks) -> {

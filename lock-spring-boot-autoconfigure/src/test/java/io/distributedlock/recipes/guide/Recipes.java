@@ -4,6 +4,8 @@ import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.OnContention;
 import io.distributedlock.annotation.OnLoss;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.springframework.batch.core.job.Job;
@@ -109,6 +111,24 @@ public final class Recipes {
 
         public void awaitBegin() throws InterruptedException {
             begun.await();
+        }
+    }
+
+    public static class Prices {
+
+        private final Map<String, Integer> last = new ConcurrentHashMap<>();
+
+        @DistributedLock(
+                name = "price:#{#sku}",
+                waitTime = "0",
+                onContention = OnContention.FALLBACK,
+                fallback = "cached")
+        public int price(String sku) {
+            return last.merge(sku, 1, Integer::sum);
+        }
+
+        public int cached(String sku) {
+            return last.getOrDefault(sku, 0);
         }
     }
 }
