@@ -79,6 +79,7 @@ abstract class LeaderClauses extends ManagerClauses {
     void isReplacedAfterALoss() throws Exception {
         first.start();
         both.eventually(() -> assertThat(first.isLeader(name)).isTrue());
+        both.eventually(() -> assertThat(tokens).isNotEmpty()); // the listener runs on another thread
         second.start();
 
         both.fixture.expire("leader:" + name);
