@@ -61,8 +61,13 @@ class SentinelWatchTests extends ClosingTests {
         return client.connectSentinel().sync();
     }
 
-    private Redis server(int number) {
-        return closedAfterTheTest(new Redis(SERVERS.uri(number)));
+    /** Retries on a new connection, because a Sentinel that reconfigures a server disconnects all its clients. */
+    private static void configure(int server, String option, String value) {
+        await().ignoreExceptionsInstanceOf(RedisException.class).until(() -> {
+            try (Redis redis = new Redis(SERVERS.uri(server))) {
+                return "OK".equals(redis.commands().configSet(option, value));
+            }
+        });
     }
 
     private static int port(int server) {
@@ -88,13 +93,13 @@ class SentinelWatchTests extends ClosingTests {
     /** The Sentinel that leads a failover lists the old primary until all replicas follow the new one. */
     @Test
     void thePrimaryIsLeftBeforeTheFailoverHasEnded() {
-        Redis slow = server((primary + 1) % SERVERS_OF_DATA);
-        slow.commands().configSet("replica-priority", "0");
+        int slow = (primary + 1) % SERVERS_OF_DATA;
+        configure(slow, "replica-priority", "0");
         RedisSentinelCommands<String, String> leader = sentinel(0);
         await().until(
                         () -> leader.replicas("main"),
                         replicas -> replicas.stream().anyMatch(replica -> "0".equals(replica.get("slave-priority"))));
-        slow.commands().configSet("masterauth", "wrong");
+        configure(slow, "masterauth", "wrong");
         leader.set("main", "failover-timeout", "60000");
         RedisURI byLeader = RedisURI.create(SERVERS.uri());
         byLeader.getSentinels().subList(1, 3).clear();
@@ -108,8 +113,8 @@ class SentinelWatchTests extends ClosingTests {
             assertThat(portOfNextConnection(provider)).isNotEqualTo(port(primary));
             assertThat(leader.master("main")).containsEntry("port", Integer.toString(port(primary)));
         } finally {
-            slow.commands().configSet("masterauth", "secret");
-            slow.commands().configSet("replica-priority", "100");
+            configure(slow, "masterauth", "secret");
+            configure(slow, "replica-priority", "100");
             leader.set("main", "failover-timeout", "5000");
         }
     }
