@@ -98,12 +98,13 @@ abstract class HandOffClauses extends ManagerClauses {
     void isNotOfALostGrant() throws Exception {
         Duration longWait = both.fixture.baseTimeout().multipliedBy(4);
         try (LockEngine engine = both.withLongHandOffs()) {
-            Lease first = engine.acquireAsync(
-                            both.request().leaseTime(both.fixture.shortLease().multipliedBy(4)))
-                    .join();
+            // Only callers with equal lease times hand off to each other.
+            LockRequest request =
+                    both.request().leaseTime(both.fixture.shortLease().multipliedBy(4));
+            Lease first = engine.acquireAsync(request).join();
             CompletableFuture<Lease> remote = two.acquireAsync(both.request().waitTime(longWait));
             both.awaitWaiter();
-            CompletableFuture<Lease> local = engine.acquireAsync(both.request().waitTime(longWait));
+            CompletableFuture<Lease> local = engine.acquireAsync(request.waitTime(longWait));
 
             both.fixture.expire(name);
             Lease between = both.resultOf(remote);
