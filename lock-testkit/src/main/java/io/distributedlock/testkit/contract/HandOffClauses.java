@@ -104,9 +104,16 @@ abstract class HandOffClauses extends ManagerClauses {
             Lease first = engine.acquireAsync(request).join();
             CompletableFuture<Lease> remote = two.acquireAsync(both.request().waitTime(longWait));
             both.awaitWaiter();
+            if (!both.fixture.hasFairQueue()) {
+                // Without a queue, the local caller could overtake the remote one.
+                both.fixture.expire(name);
+                both.resultOf(remote);
+            }
             CompletableFuture<Lease> local = engine.acquireAsync(request.waitTime(longWait));
 
-            both.fixture.expire(name);
+            if (both.fixture.hasFairQueue()) {
+                both.fixture.expire(name);
+            }
             Lease between = both.resultOf(remote);
             both.eventually(() -> assertThat(first.isHeld()).isFalse());
             assertThat(first.release()).isEqualTo(ReleaseOutcome.ALREADY_LOST);
