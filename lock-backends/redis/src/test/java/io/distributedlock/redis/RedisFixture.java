@@ -95,7 +95,7 @@ final class RedisFixture implements BackendFixture {
     @Override
     public Optional<AutoCloseable> holdAsLaterVersion(String name) {
         String lock = redis.keys.lock(name);
-        long end = System.currentTimeMillis() + 1_500;
+        long end = System.currentTimeMillis() + 8_000; // outlasts a stall; no notification follows its end
         redis.commands().set(lock, "later 1 1 1 " + end + " u7 shop& host& main", SetArgs.Builder.pxAt(end));
         return Optional.of(() -> redis.commands().del(lock));
     }
