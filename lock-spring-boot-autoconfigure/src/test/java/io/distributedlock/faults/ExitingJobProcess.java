@@ -1,8 +1,12 @@
 package io.distributedlock.faults;
 
+import static org.awaitility.Awaitility.await;
+
 import io.distributedlock.annotation.ScheduledLock;
+import io.distributedlock.autoconfigure.LeaderElectionAutoConfiguration;
 import io.distributedlock.autoconfigure.LockAutoConfiguration;
 import io.distributedlock.autoconfigure.RedisLockAutoConfiguration;
+import io.distributedlock.election.LeaderElection;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -25,6 +29,23 @@ class ExitingJobProcess {
         public void run() {
             System.out.println("EXITS");
             System.exit(0);
+        }
+    }
+
+    /** Another process, in which the leader's work exits. */
+    @ImportAutoConfiguration({
+        LockAutoConfiguration.class,
+        RedisLockAutoConfiguration.class,
+        LeaderElectionAutoConfiguration.class
+    })
+    static class Leader {
+
+        public static void main(String[] arguments) {
+            SpringApplication application = new SpringApplication(Leader.class);
+            application.setWebApplicationType(WebApplicationType.NONE);
+            LeaderElection election = application.run(arguments).getBean(LeaderElection.class);
+            await().forever().until(() -> election.isLeader("billing"));
+            election.runIfLeader("billing", new Job()::run);
         }
     }
 

@@ -14,6 +14,7 @@ import io.distributedlock.testserver.RedisServerExtension;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -37,9 +38,10 @@ class ExitingJobTests {
                 ExitingJobProcess.class,
                 "--" + url,
                 "--" + namespace,
+                "--lock.shutdown-timeout=1h",
                 "--spring.lifecycle.timeout-per-shutdown-phase=100ms")) {
             process.awaitLine("EXITS"::equals, Duration.ofMinutes(2));
-            await().atMost(Duration.ofMinutes(2)).until(() -> !process.isAlive());
+            assertEndsWithoutWaitingForItsLock(process);
         }
 
         new ApplicationContextRunner()
@@ -56,5 +58,25 @@ class ExitingJobTests {
                             .extracting(JobRecord::outcome)
                             .isEqualTo(Outcome.DONE);
                 });
+    }
+
+    @Test
+    void leaderDoesNotWaitForItsLockEither() throws IOException {
+        try (ChildJvm process = ChildJvm.start(
+                ExitingJobProcess.Leader.class,
+                "--lock.redis.url=" + redis.uri(),
+                "--lock.namespace=" + UUID.randomUUID(),
+                "--lock.shutdown-timeout=1h",
+                "--lock.election.roles=billing")) {
+            process.awaitLine("EXITS"::equals, Duration.ofMinutes(2));
+            assertEndsWithoutWaitingForItsLock(process);
+        }
+    }
+
+    private static void assertEndsWithoutWaitingForItsLock(ChildJvm process) {
+        Predicate<String> waits = line -> line.contains("Shutdown waits");
+        await().atMost(Duration.ofMinutes(2))
+                .until(() -> !process.isAlive() || process.lines().stream().anyMatch(waits));
+        assertThat(process.lines()).noneMatch(waits);
     }
 }
