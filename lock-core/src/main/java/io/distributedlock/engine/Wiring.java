@@ -2,6 +2,7 @@ package io.distributedlock.engine;
 
 import io.distributedlock.Lease;
 import io.distributedlock.LockListener;
+import io.distributedlock.LockRequest;
 import io.distributedlock.internal.lease.EngineDiagnostics;
 import io.distributedlock.internal.lease.EngineWiring;
 import java.time.Duration;
@@ -18,6 +19,8 @@ final class Wiring extends EngineWiring {
     private final Predicate<Lease> ownHook;
     private final List<LockListener> ownListeners;
     private final @Nullable Duration ownTimeout;
+    private final Duration leaseTime;
+    private final @Nullable Duration maxHoldTime;
     private final Listeners listeners;
     private final HeldLeases leases;
     private final Shutdown shutdown;
@@ -36,6 +39,8 @@ final class Wiring extends EngineWiring {
         this.ownHook = settings.closeHook;
         this.ownListeners = List.copyOf(settings.listeners);
         this.ownTimeout = settings.shutdownTimeout;
+        this.leaseTime = settings.leaseTime;
+        this.maxHoldTime = settings.maxHoldTime;
         this.listeners = listeners;
         this.leases = leases;
         this.shutdown = shutdown;
@@ -69,6 +74,12 @@ final class Wiring extends EngineWiring {
     @Override
     public void deferReleases(Predicate<Lease> hook) {
         addedHook = hook;
+    }
+
+    @Override
+    public LockRequest withDefaults(LockRequest request) {
+        LockRequest leased = request.leaseTime() == null ? request.leaseTime(leaseTime) : request;
+        return request.maxHoldTime() == null && maxHoldTime != null ? leased.maxHoldTime(maxHoldTime) : leased;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.distributedlock.internal.lease;
 import io.distributedlock.Lease;
 import io.distributedlock.LockListener;
 import io.distributedlock.LockManager;
+import io.distributedlock.LockRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +46,9 @@ public abstract class EngineWiring {
 
     /** Sets a hook for the closed leases whose release the builder's hook has not postponed. */
     public abstract void deferReleases(Predicate<Lease> hook);
+
+    /** Returns the request with the engine's lease time and maximum hold time, where it has none. */
+    public abstract LockRequest withDefaults(LockRequest request);
 
     /** Returns the listeners that were passed to the builder. */
     public abstract List<LockListener> ownListeners();

@@ -23,8 +23,19 @@ final class ActiveRuns {
         this.timer = timer;
     }
 
-    /** Registers a run on the current thread, until it is closed. */
-    Run begin(JobSpec job, JobRunner runner, JobBody body, Lease lease, JobState before, Instant due, Instant began) {
+    /**
+     * Registers a run on the current thread, until it is closed.
+     *
+     * @param before the records before the run; {@code null} if they could not be read
+     */
+    Run begin(
+            JobSpec job,
+            JobRunner runner,
+            JobBody body,
+            Lease lease,
+            @Nullable JobState before,
+            Instant due,
+            Instant began) {
         Run run = new Run(job, runner, body, lease, before, due, began);
         all.add(run);
         return run;
@@ -62,7 +73,7 @@ final class ActiveRuns {
         private final JobRunner runner;
         private final JobBody body;
         private final Lease lease;
-        private final JobState before;
+        private final @Nullable JobState before;
         private final Instant due;
         private final Instant began;
         private volatile boolean mayCauseShutdown;
@@ -70,7 +81,13 @@ final class ActiveRuns {
         private volatile Due.@Nullable End unrecorded;
 
         private Run(
-                JobSpec job, JobRunner runner, JobBody body, Lease lease, JobState before, Instant due, Instant began) {
+                JobSpec job,
+                JobRunner runner,
+                JobBody body,
+                Lease lease,
+                @Nullable JobState before,
+                Instant due,
+                Instant began) {
             this.job = job;
             this.runner = runner;
             this.body = body;
@@ -84,7 +101,9 @@ final class ActiveRuns {
         void end(Outcome outcome) {
             if (!hasEnded || lease.isHeld()) {
                 Instant ended = runner.now();
-                boolean isRecorded = JobRecords.end(job, lease, before, outcome, due, began, ended, timer);
+                JobState known = before == null ? JobRecords.readAfterRun(job, lease, due, ended) : before;
+                boolean isRecorded =
+                        known != null && JobRecords.end(job, lease, known, outcome, due, began, ended, timer);
                 unrecorded = isRecorded ? null : new Due.End(outcome, began, ended);
                 hasEnded = true;
             }
@@ -100,7 +119,9 @@ final class ActiveRuns {
         }
 
         void revertAttempt() {
-            JobRecords.start(job, lease, before, due, before.attempts());
+            if (before != null) {
+                JobRecords.start(job, lease, before, due, before.attempts());
+            }
         }
 
         private void endIfItClosesTheContext() {

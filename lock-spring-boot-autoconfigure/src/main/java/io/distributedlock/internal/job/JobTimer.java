@@ -27,7 +27,7 @@ class JobTimer {
         return environment.nanoTime();
     }
 
-    final void sleep(Duration time) {
+    void sleep(Duration time) {
         environment.park(time.toNanos());
     }
 

@@ -24,10 +24,8 @@ final class SkipPolicy {
         if (last == null || !isSettled(job.schedule(), last, due.time(), runner.now(), isRetry)) {
             return false;
         }
-        JobRunner.OwnRun own = runner.lastRun().get();
-        boolean isOwn = own != null && own.token() == state.lastToken();
         boolean overlapped = hasWaited && due.time().isBefore(last.ended());
-        if (isOwn && due.isByTimer() && !overlapped) {
+        if (isOwn(state, runner) && due.isByTimer() && !overlapped) {
             return false; // Spring already spaces this instance's runs, and catches up after a late one
         }
         if (hasFailed(job.schedule(), last, due.time())) {
@@ -43,7 +41,11 @@ final class SkipPolicy {
     }
 
     /** Whether a firing of a job without takeOver is to be skipped, although it has the lock. Logs why. */
-    static boolean skipsWithoutTakeOver(JobSpec job, JobRunner runner, JobState state, Due due, boolean isRetry) {
+    static boolean skipsWithoutTakeOver(JobSpec job, JobRunner runner, JobState state, Due due, JobBody body) {
+        if (body.isFurtherCall() && isOwn(state, runner)) {
+            return false;
+        }
+        boolean isRetry = body.isRetry();
         if (!job.runsOncePerDueTime()) {
             // Such a job relies on its minHoldTime, which a failed run has waived.
             JobRecord last = state.last();
@@ -60,6 +62,12 @@ final class SkipPolicy {
             return true;
         }
         return skips(job, runner, state, due, false, isRetry);
+    }
+
+    /** Whether the last run that ended was one of this task. */
+    private static boolean isOwn(JobState state, JobRunner runner) {
+        JobRunner.OwnRun own = runner.lastRun().get();
+        return own != null && own.token() == state.lastToken();
     }
 
     /**

@@ -75,9 +75,10 @@ final class TaskCheck {
     }
 
     private static long enabled(Set<Scheduled> schedules, ConfigurableListableBeanFactory beans) {
-        EmbeddedValueResolver values = new EmbeddedValueResolver(beans);
-        return schedules.stream()
-                .filter(schedule -> !Scheduled.CRON_DISABLED.equals(values.resolveStringValue(schedule.cron())))
-                .count();
+        return schedules.stream().filter(schedule -> isEnabled(schedule, beans)).count();
+    }
+
+    static boolean isEnabled(Scheduled schedule, ConfigurableListableBeanFactory beans) {
+        return !Scheduled.CRON_DISABLED.equals(new EmbeddedValueResolver(beans).resolveStringValue(schedule.cron()));
     }
 }

@@ -12,7 +12,7 @@
  * <ul>
  *   <li><b>Startup.</b> {@code JobProcessor} extends Spring's post-processor, and {@code JobRegistrar} wraps each task
  *       in a {@code JobTask}. A {@code LockedJob} has the tasks of one method. {@code JobCheck} and {@code TaskCheck}
- *       reject jobs that cannot work.
+ *       reject jobs that cannot work, and {@code SharedLockWarning} reports those that skip each other.
  *   <li><b>Firing.</b> {@code Timetable} finds the {@code Due} time, and {@code Firing} carries it through the proxy.
  *   <li><b>Running.</b> {@code JobRuns} gets what to run as a {@code JobSpec} (name, schedule, lock), a
  *       {@code JobRunner} (this instance's task and scheduler) and a {@code JobBody} (the method). {@code SkipPolicy}
@@ -20,6 +20,7 @@
  *   <li><b>Records.</b> {@code JobRecords} reads two notes into a {@code JobState}: {@code RunStart} for the last run
  *       that started, and {@code JobNote} for the last that ended. {@code DueTimes} computes the missed ranges.
  *   <li><b>Takeover.</b> {@code Standby} waits for the lock, with a {@code PendingDueTimes} of due times for each job.
+ *       After a crash, {@code InnerLocks} delays the next attempt.
  *   <li><b>Status.</b> {@code ScheduledJobs} has a {@code ListedJob} for each job, for the endpoint and the metrics.
  * </ul>
  *

@@ -8,9 +8,12 @@ import io.distributedlock.spi.support.ForwardingLockBackend;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
@@ -118,11 +121,49 @@ class LateFiringTests extends JobFixture {
         assertWarnsOnlyIfLate("unreadable()", new IllegalStateException("no reply"), log);
     }
 
-    private void assertWarnsOnlyIfLate(String name, RuntimeException failure, CapturedOutput log) {
-        method = name;
-        lock = lock.minHoldTime(Duration.ofSeconds(30));
+    @ParameterizedTest
+    @ValueSource(ints = {1, Integer.MAX_VALUE})
+    void runWithoutItsRecordDoesNotEraseALaterDueTime(int failedReads) {
+        Instance late = failingToRead(failedReads, new IllegalStateException("no reply"));
+        one.runAt(DUE);
+        one.runAt(DUE.plusSeconds(60));
+
+        late.runAt(DUE.plusSeconds(50));
+        late.engine.close();
+        two.runAt(DUE.plusSeconds(95));
+
+        assertThat(runs).containsExactly("one", "one", "late");
+        assertThat(two.last().due()).isEqualTo(DUE.plusSeconds(60));
+    }
+
+    @Test
+    void runWithoutItsRecordDoesNotEraseALaterStart() {
+        Instance late = failingToRead(1, new IllegalStateException("no reply"));
+        die(DUE.plusSeconds(60), dying -> {});
+
+        late.runAt(DUE.plusSeconds(50));
+        late.engine.close();
+        two.runAt(DUE.plusSeconds(95));
+
+        assertThat(runs).containsExactly("dying", "late");
+    }
+
+    @Test
+    void runIsRecordedIfItsRecordCanBeReadAfterwards() {
+        Instance late = failingToRead(1, new IllegalStateException("no reply"));
+        one.runAt(DUE);
+
+        late.runAt(DUE.plusSeconds(60));
+        late.engine.close();
+        two.runAt(DUE.plusSeconds(95));
+
+        assertThat(runs).containsExactly("one", "late");
+    }
+
+    private Instance failingToRead(int times, RuntimeException failure) {
         LockBackend client = store.anotherClient();
-        Instance late = new Instance("late", new ForwardingLockBackend() {
+        AtomicInteger reads = new AtomicInteger();
+        return new Instance("late", new ForwardingLockBackend() {
             @Override
             protected LockBackend delegate() {
                 return client;
@@ -130,9 +171,17 @@ class LateFiringTests extends JobFixture {
 
             @Override
             public CompletableFuture<Optional<LockInfo.Note>> note(String note, long reader) {
-                return CompletableFuture.failedFuture(failure);
+                return reads.incrementAndGet() > times
+                        ? client.note(note, reader)
+                        : CompletableFuture.failedFuture(failure);
             }
         });
+    }
+
+    private void assertWarnsOnlyIfLate(String name, RuntimeException failure, CapturedOutput log) {
+        method = name;
+        lock = lock.minHoldTime(Duration.ofSeconds(30));
+        Instance late = failingToRead(Integer.MAX_VALUE, failure);
 
         late.runAt(DUE.plusSeconds(29));
         assertThat(log).doesNotContain(name + ", due");

@@ -23,6 +23,8 @@ import org.springframework.scheduling.support.SimpleTriggerContext;
 final class ManualScheduler implements TaskScheduler {
 
     private final Queue<Runnable> submitted = new ConcurrentLinkedQueue<>();
+    private final Queue<Trigger> triggers = new ConcurrentLinkedQueue<>();
+
     volatile Instant now;
     volatile ZoneId zone = ZoneOffset.UTC;
 
@@ -36,6 +38,11 @@ final class ManualScheduler implements TaskScheduler {
                 .getBean(ScheduledTaskHolder.class)
                 .getScheduledTasks()
                 .forEach(job -> job.getTask().getRunnable().run());
+    }
+
+    /** Asks the triggers for their next time, as a timer does after each firing. */
+    void planNext() {
+        triggers.forEach(trigger -> trigger.nextExecution(new SimpleTriggerContext(getClock())));
     }
 
     /** Waits for a one-shot task, and runs it on this thread. */
@@ -61,7 +68,9 @@ final class ManualScheduler implements TaskScheduler {
 
     @Override
     public @Nullable ScheduledFuture<?> schedule(Runnable task, Trigger trigger) {
-        trigger.nextExecution(new SimpleTriggerContext(getClock()));
+        if (trigger.nextExecution(new SimpleTriggerContext(getClock())) != null) {
+            triggers.add(trigger);
+        }
         return null;
     }
 

@@ -1,0 +1,160 @@
+package io.distributedlock.internal.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import io.distributedlock.annotation.DistributedLock;
+import io.distributedlock.annotation.ScheduledLock;
+import io.distributedlock.job.DueTime;
+import java.util.List;
+import java.util.Optional;
+import org.aspectj.lang.ProceedingJoinPoint;
+import org.aspectj.lang.annotation.Around;
+import org.aspectj.lang.annotation.Aspect;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.core.annotation.Order;
+import org.springframework.scheduling.annotation.Scheduled;
+
+/** Calls of a job that only look like the late firing of another instance. */
+@ExtendWith(OutputCaptureExtension.class)
+@ResourceLock(Resources.GLOBAL)
+class RunNowTests extends SpringJobFixture {
+
+    private static final String NIGHTLY = "0 0 2 * * *";
+
+    static class Report extends Recording {
+
+        @Scheduled(cron = NIGHTLY)
+        @ScheduledLock(name = "job", minHoldTime = "0s")
+        public void run() {
+            seen.all.add(DueTime.current());
+        }
+    }
+
+    @Test
+    void buttonIsADirectCall() {
+        application(Report.class).run(context -> {
+            fireAt(DUE.minusSeconds(600), context);
+            assertThat(status(context).lastRun()).isNull();
+            fireAt(DUE, context);
+            fireAt(DUE.plusSeconds(600), context);
+
+            assertThat(seen.all).containsExactly(Optional.empty(), Optional.of(DUE), Optional.empty());
+        });
+    }
+
+    static class Sync extends Recording {
+
+        @Scheduled(fixedDelayString = "1h")
+        @ScheduledLock("job")
+        public void run() {
+            seen.all.add("run");
+            if (seen.all.size() == 1) {
+                throw new IllegalStateException("first run");
+            }
+        }
+    }
+
+    @Test
+    void buttonRepeatsAFailedPeriodicJob() {
+        application(Sync.class).run(context -> {
+            assertThatIllegalStateException().isThrownBy(() -> fireAt(DUE, context));
+
+            fireAt(DUE.plusSeconds(60), context);
+
+            assertThat(seen.all).hasSize(2);
+        });
+    }
+
+    static class Import extends Recording {
+
+        @Scheduled(cron = NIGHTLY)
+        @ScheduledLock(name = "job", minHoldTime = "0s", takeOver = true)
+        public void run() {
+            seen.all.add(DueTime.current());
+        }
+    }
+
+    @Test
+    void withTakeOverTheButtonCountsAsTheRunAndLogsThat(CapturedOutput log) {
+        application(Import.class).run(context -> {
+            fireAt(DUE.minusSeconds(600), context);
+            fireAt(DUE, context);
+
+            assertThat(seen.all).containsExactly(Optional.of(DUE));
+            assertThat(log)
+                    .containsOnlyOnce("Import.run() was started outside its schedule")
+                    .contains("counts as the run due " + DUE);
+        });
+    }
+
+    static class Billing extends Recording {
+
+        @Scheduled(cron = NIGHTLY)
+        @DistributedLock(name = "job", waitTime = "0")
+        public void run() {
+            seen.all.add(DueTime.current());
+        }
+    }
+
+    @Aspect
+    @Order(0)
+    static class EachTenant {
+
+        @Around("execution(public void run()) && within(io.distributedlock.internal.job.RunNowTests.*)")
+        public void each(ProceedingJoinPoint job) throws Throwable {
+            for (int tenant = 0; tenant < 3; tenant++) {
+                job.proceed();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {Billing.class, Report.class})
+    void aspectRunsTheJobForEachTenant(Class<?> job) {
+        application(job, EachTenant.class).run(context -> {
+            fireAt(DUE, context);
+
+            assertThat(seen.all).isEqualTo(List.of(Optional.of(DUE), Optional.of(DUE), Optional.of(DUE)));
+        });
+    }
+
+    public static class Feed extends Recording {
+
+        public String getSupplier() {
+            return "acme";
+        }
+
+        @Scheduled(cron = NIGHTLY)
+        @DistributedLock(name = "supplier:#{target.supplier}", waitTime = "0")
+        public void load() {
+            seen.all.add(this);
+        }
+    }
+
+    @Test
+    void twoBeansWithTheSameComputedNameBothRun() {
+        application()
+                .withBean("prices", Feed.class)
+                .withBean("stock", Feed.class)
+                .run(context -> {
+                    fireAt(DUE, context);
+
+                    assertThat(seen.all).hasSize(2).doesNotHaveDuplicates();
+                });
+    }
+
+    @Test
+    void startupWarningAboutAMissingMinHoldTimeMentionsTheRecord(CapturedOutput log) {
+        application(Report.class)
+                .run(context -> assertThat(log)
+                        .contains("runs it again if the store cannot provide the record of the last run"));
+    }
+}
