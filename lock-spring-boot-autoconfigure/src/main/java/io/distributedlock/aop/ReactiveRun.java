@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.springframework.core.KotlinDetector;
+import reactor.core.Exceptions;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -22,10 +23,14 @@ final class ReactiveRun {
                 : ReactiveCall.adapter(method.getReturnType()).fromPublisher(end);
     }
 
-    static void await(Method method, @Nullable Object result) {
+    static void await(Method method, @Nullable Object result) throws Throwable {
         Publisher<?> publisher = KotlinDetector.isSuspendingFunction(method)
                 ? result instanceof Publisher<?> stream ? stream : Mono.empty()
                 : ReactiveCall.adapter(method.getReturnType()).toPublisher(result);
-        Flux.from(publisher).blockLast();
+        try {
+            Flux.from(publisher).blockLast();
+        } catch (RuntimeException e) {
+            throw Exceptions.unwrap(e); // Reactor wraps a checked exception, which retries and logs should see as it is
+        }
     }
 }
