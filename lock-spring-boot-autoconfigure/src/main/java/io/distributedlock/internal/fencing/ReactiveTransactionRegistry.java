@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
+import org.springframework.transaction.TransactionExecution;
 
 /**
  * The reactive transactions that are open under or around a lock. Such a transaction lives in the Reactor context,
@@ -28,6 +29,8 @@ public final class ReactiveTransactionRegistry {
     /** Whether a transaction is open under or around the lease with this holder and fencing token. */
     public static boolean involves(String holder, long token) {
         synchronized (OPEN) {
+            // Spring does not report the end of a transaction whose after-commit callback has failed.
+            OPEN.keySet().removeIf(key -> key instanceof TransactionExecution execution && execution.isCompleted());
             return OPEN.values().stream()
                     .flatMap(List::stream)
                     .anyMatch(held -> held.holder().equals(holder) && held.fencingToken() == token);
