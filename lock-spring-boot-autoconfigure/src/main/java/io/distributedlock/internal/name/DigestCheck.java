@@ -4,12 +4,15 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.Date;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.ResolvableType;
 import org.springframework.expression.spel.SpelNode;
@@ -23,6 +26,8 @@ import org.springframework.util.ClassUtils;
  * every call.
  */
 final class DigestCheck {
+
+    private static final Logger log = LoggerFactory.getLogger(DigestCheck.class);
 
     /** Types whose content is used up by reading it, or arrives later. */
     private static final Set<String> STREAMS = Set.of(
@@ -40,10 +45,12 @@ final class DigestCheck {
     private static final int MAX_NESTING = 8;
 
     private final Method method;
+    private final String description;
     private final @Nullable String @Nullable [] parameters;
 
-    DigestCheck(Method method, @Nullable String @Nullable [] parameters) {
+    DigestCheck(Method method, String description, @Nullable String @Nullable [] parameters) {
         this.method = method;
+        this.description = description;
         this.parameters = parameters;
     }
 
@@ -51,12 +58,27 @@ final class DigestCheck {
         if (node instanceof MethodReference call && call.getName().equals("digest")) {
             children(call).forEach(this::checkDigested);
         }
-        // In '@hashes.digest(#stream)', the method is the application's own.
-        boolean hasReceiver = node instanceof CompoundExpression
-                && !node.getChild(0).toStringAST().equals("#root");
         for (int i = 0; i < node.getChildCount(); i++) {
             SpelNode child = node.getChild(i);
-            (hasReceiver && i > 0 ? children(child) : Stream.of(child)).forEach(this::check);
+            // In '@hashes.digest(#stream)' and '#root.target.digest(#file)', the method is the application's own.
+            boolean hasReceiver = node instanceof CompoundExpression
+                    && i > (node.getChild(0).toStringAST().equals("#root") ? 1 : 0);
+            (hasReceiver ? children(child) : Stream.of(child)).forEach(this::check);
+        }
+    }
+
+    /** Only a warning, because such a method may have no content at all. */
+    private void warnIfNothingIsSubmitted() {
+        List<WebArgument> kinds = Stream.of(method.getParameters())
+                .filter(parameter -> ArgumentRole.of(parameter) != ArgumentRole.SUBMITTED)
+                .map(parameter -> WebArgument.of(parameter.getType()))
+                .filter(kind -> kind == WebArgument.CONTEXT || kind == WebArgument.USER)
+                .toList();
+        if (kinds.size() == method.getParameterCount() && kinds.contains(WebArgument.CONTEXT)) {
+            log.warn(
+                    "digest() skips the request, the response and the session, and {} has no other input, so all requests"
+                            + " of a user get the same lock. Bind what the method reads to a parameter, such as a @RequestBody",
+                    description);
         }
     }
 
@@ -66,6 +88,9 @@ final class DigestCheck {
             return;
         }
         String text = value.toStringAST();
+        if (text.equals("#root.args") || text.equals("args")) {
+            warnIfNothingIsSubmitted();
+        }
         for (int i = 0; i < method.getParameterCount(); i++) {
             String name =
                     parameters == null || i >= parameters.length || parameters[i] == null ? "p" + i : parameters[i];

@@ -35,6 +35,8 @@ enum WebArgument {
             "org.springframework.web.server.WebSession",
             "org.springframework.web.servlet.ModelAndView",
             "org.springframework.web.util.UriBuilder"),
+    /** Comes after {@link #CONTEXT}, because any request of an upload has this type, whatever its parameter's. */
+    MULTIPART("org.springframework.web.multipart.MultipartRequest"),
     USER(
             "java.security.Principal",
             "org.springframework.security.core.AuthenticatedPrincipal",
@@ -58,6 +60,14 @@ enum WebArgument {
                 .filter(kind -> kind.types.stream().anyMatch(names::contains))
                 .findFirst()
                 .orElse(null);
+    }
+
+    boolean includes(Class<?> type) {
+        return types.stream().anyMatch(name -> isA(type, name));
+    }
+
+    static boolean isA(Class<?> type, String supertype) {
+        return withSupertypes(type).map(Class::getName).anyMatch(supertype::equals);
     }
 
     static Stream<Class<?>> withSupertypes(Class<?> type) {

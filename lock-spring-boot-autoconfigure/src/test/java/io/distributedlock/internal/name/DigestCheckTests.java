@@ -76,6 +76,7 @@ class DigestCheckTests {
             stream | digest(#root.args[0])
             stream | digest(#body.available())
             stream | target.digest(#body)
+            stream | #root.target.digest(#body)
             fine   | digest(args)
             """)
     void otherExpressionsAreAccepted(String method, String expression) {

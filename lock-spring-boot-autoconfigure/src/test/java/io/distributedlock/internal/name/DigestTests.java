@@ -34,7 +34,7 @@ class DigestTests {
     /** The first half of the SHA-256 of {@code l(1:7o(3:sku1:a5:count1:2))}. */
     @Test
     void textNeverChanges() {
-        assertThat(Digest.of(new Object[] {7, new Order("a", 2)})).isEqualTo("4ad6fc51f79e15217b56def7ca4e874a");
+        assertThat(digest(new Object[] {7, new Order("a", 2)})).isEqualTo("4ad6fc51f79e15217b56def7ca4e874a");
     }
 
     record Login(String name, int session) implements Principal {
@@ -48,9 +48,9 @@ class DigestTests {
     /** These have had a digest of their entries and fields since before they were known as arguments of controllers. */
     @Test
     void modelAndPrincipalKeepTheirText() {
-        assertThat(Digest.of(List.of(new ExtendedModelMap().addAttribute("a", 1))))
-                .isEqualTo(Digest.of(List.of(Map.of("a", 1))));
-        assertThat(Digest.of(new Login("ann", 1))).isNotEqualTo(Digest.of(new Login("ann", 2)));
+        assertThat(digest(List.of(new ExtendedModelMap().addAttribute("a", 1))))
+                .isEqualTo(digest(List.of(Map.of("a", 1))));
+        assertThat(digest(new Login("ann", 1))).isNotEqualTo(digest(new Login("ann", 2)));
     }
 
     /**
@@ -66,23 +66,21 @@ class DigestTests {
                 new MockMultipartFile("file", "a.csv", null, new byte[] {1}),
                 new JsonMapper().readTree("{\"a\": [1, \"b\"]}"));
 
-        assertThat(Digest.of(arguments)).isEqualTo("f4ab39ed835cad55932845b48f244282");
+        assertThat(digest(arguments)).isEqualTo("f4ab39ed835cad55932845b48f244282");
     }
 
     @Test
     void requestAloneIsRefused() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Digest.of(new MockHttpServletRequest()))
+                .isThrownBy(() -> digest(new MockHttpServletRequest()))
                 .withMessageContaining("the same for all requests");
     }
 
     @Test
     void equalContentHasOneDigest() {
-        assertThat(Digest.of(new LinkedHashSet<>(List.of(1, 2))))
-                .isEqualTo(Digest.of(new LinkedHashSet<>(List.of(2, 1))));
-        assertThat(Digest.of(List.of(7, Optional.of(0.5))))
-                .isEqualTo(Digest.of(new Object[] {7L, new BigDecimal("0.50")}));
-        assertThat(Digest.of(new Order("a", 2))).isEqualTo(Digest.of(new NextRelease(2, "a", null)));
+        assertThat(digest(new LinkedHashSet<>(List.of(1, 2)))).isEqualTo(digest(new LinkedHashSet<>(List.of(2, 1))));
+        assertThat(digest(List.of(7, Optional.of(0.5)))).isEqualTo(digest(new Object[] {7L, new BigDecimal("0.50")}));
+        assertThat(digest(new Order("a", 2))).isEqualTo(digest(new NextRelease(2, "a", null)));
     }
 
     @Test
@@ -105,7 +103,7 @@ class DigestTests {
                 new Order("a", 2),
                 new Order("a", 3));
 
-        assertThat(values.map(Digest::of)).doesNotHaveDuplicates();
+        assertThat(values.map(DigestTests::digest)).doesNotHaveDuplicates();
     }
 
     @Test
@@ -116,8 +114,28 @@ class DigestTests {
         for (Object value :
                 List.of(new Upload(), new Object(), InputStream.nullInputStream(), (Runnable) () -> {}, cycle)) {
             assertThatIllegalArgumentException()
-                    .isThrownBy(() -> Digest.of(new Object[] {value}))
+                    .isThrownBy(() -> digest(new Object[] {value}))
                     .withMessageContaining("digest({#order.id, #amount})");
         }
+    }
+
+    @Test
+    void cycleIsRefusedWithItsClass() {
+        Cart cart = new Cart();
+        cart.lines.add(new Line("tea", cart));
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> digest(cart))
+                .withMessageContainingAll(Cart.class.getName() + ", which contains itself", "transient");
+    }
+
+    static class Cart {
+        public final List<Line> lines = new ArrayList<>();
+    }
+
+    record Line(String sku, Cart cart) {}
+
+    private static String digest(Object value) {
+        return Digest.of(value, any -> ArgumentRole.UNKNOWN);
     }
 }

@@ -1,0 +1,261 @@
+package io.distributedlock.internal.name;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.distributedlock.LockManager;
+import io.distributedlock.Locking;
+import io.distributedlock.annotation.DistributedLock;
+import jakarta.servlet.http.HttpServletRequest;
+import java.io.InputStream;
+import java.security.Principal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
+import org.hibernate.collection.spi.PersistentBag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.mock.web.MockMultipartFile;
+import org.springframework.mock.web.MockMultipartHttpServletRequest;
+import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
+import org.springframework.security.core.GrantedAuthority;
+import org.springframework.security.core.annotation.AuthenticationPrincipal;
+import org.springframework.security.core.userdetails.User;
+import org.springframework.security.core.userdetails.UserDetails;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.multipart.MultipartHttpServletRequest;
+
+/** The locks of controller methods whose arguments are users or requests. */
+@ExtendWith(OutputCaptureExtension.class)
+@ResourceLock(Resources.GLOBAL)
+class DigestedUserTests {
+
+    private static final String ARGUMENTS = "#{digest(#root.args)}";
+
+    /** An entity that is its own {@code UserDetails}. */
+    @SuppressWarnings("serial")
+    static class Account implements UserDetails {
+
+        final String username;
+        String tenant;
+        Object other;
+
+        Account(String username, String tenant, Object other) {
+            this.username = username;
+            this.tenant = tenant;
+            this.other = other;
+        }
+
+        @Override
+        public String getUsername() {
+            return username;
+        }
+
+        @Override
+        public String getPassword() {
+            return null;
+        }
+
+        @Override
+        public Collection<GrantedAuthority> getAuthorities() {
+            return List.of();
+        }
+    }
+
+    /** What a token filter creates for each request. */
+    static class Login {
+
+        final long id;
+        final Instant at;
+
+        Login(long id, long second) {
+            this.id = id;
+            this.at = Instant.ofEpochSecond(second);
+        }
+    }
+
+    record Member(String name, String email) implements Principal {
+
+        @Override
+        public String getName() {
+            return name;
+        }
+    }
+
+    record Printed(long id) {}
+
+    record Address(String city, Account owner) {}
+
+    /** Each method returns its lock. The request makes all of them need the second pass. */
+    static class Api {
+
+        @Autowired
+        LockManager locks;
+
+        private String lock() {
+            return locks.currentAll().get(0).name();
+        }
+
+        @DistributedLock(ARGUMENTS)
+        public String save(@RequestBody Object body, HttpServletRequest request) {
+            return lock();
+        }
+
+        @DistributedLock(ARGUMENTS)
+        public String pay(Object user, HttpServletRequest request) {
+            return lock();
+        }
+
+        @DistributedLock(ARGUMENTS)
+        public String order(@AuthenticationPrincipal Object user, HttpServletRequest request) {
+            return lock();
+        }
+
+        @DistributedLock(ARGUMENTS)
+        public String upload(MultipartHttpServletRequest request) {
+            return lock();
+        }
+    }
+
+    private final MockHttpServletRequest request = new MockHttpServletRequest();
+
+    private static void with(Consumer<Api> test) {
+        Locking.application(Api.class).run(context -> test.accept(context.getBean(Api.class)));
+    }
+
+    private static Principal signedIn(Object principal) {
+        return UsernamePasswordAuthenticationToken.authenticated(principal, null, List.of());
+    }
+
+    @Test
+    void bodyThatIsAUserCountsWithAllItsFields() {
+        with(api -> {
+            List<Object> bodies = List.of(
+                    new Account("bob", "acme", "bob@exmaple.org"),
+                    new Account("bob", "acme", "bob@example.org"),
+                    new Account("bob", "acme", LocalDate.of(1990, 1, 1)),
+                    new Account("bob", "acme", LocalDate.of(1990, 1, 2)),
+                    List.of(new Member("bob", "a")),
+                    List.of(new Member("bob", "b")));
+
+            assertThat(bodies.stream().map(body -> api.save(body, request))).doesNotHaveDuplicates();
+            assertThat(api.save(new Account("bob", "acme", "bob@exmaple.org"), request))
+                    .isEqualTo(api.save(bodies.get(0), request));
+        });
+    }
+
+    @Test
+    void usersOfTwoTenantsDiffer() {
+        Account acme = new Account("admin", "acme", null);
+        Account globex = new Account("admin", "globex", null);
+
+        with(api -> {
+            assertThat(api.pay(acme, request)).isNotEqualTo(api.pay(globex, request));
+            assertThat(api.order(acme, request)).isNotEqualTo(api.order(globex, request));
+            assertThat(api.pay(signedIn(acme), request)).isNotEqualTo(api.pay(signedIn(globex), request));
+        });
+    }
+
+    @Test
+    void principalThatIsCreatedForEachRequestKeepsItsLock() {
+        with(api -> {
+            assertThat(api.pay(signedIn(new Login(7, 1)), request))
+                    .isEqualTo(api.pay(signedIn(new Login(7, 2)), request))
+                    .isNotEqualTo(api.pay(signedIn(new Login(8, 1)), request));
+            assertThat(api.order(new Account("ann", "acme", Instant.EPOCH), request))
+                    .isEqualTo(api.order(new Account("ann", "acme", Instant.MAX), request));
+        });
+    }
+
+    @Test
+    void userWhoseNameIsEnoughHasTheTextOfThatName() {
+        UserDetails ann = User.withUsername("ann").password("secret").build();
+        Account onlyAName = new Account("ann", null, null);
+
+        with(api -> {
+            assertThat(List.of(
+                            ann,
+                            signedIn(ann),
+                            signedIn("ann"),
+                            new Member("ann", "a"),
+                            onlyAName,
+                            signedIn(onlyAName)))
+                    .allSatisfy(user -> assertThat(api.pay(user, request)).isEqualTo(api.pay("ann", request)));
+            assertThat(api.pay(signedIn(new Printed(7)), request)).isEqualTo(api.pay("Printed[id=7]", request));
+        });
+    }
+
+    /** The text is the first half of the SHA-256 of {@code l(p3:anno(6:tenant4:acme8:username3:ann)-)}. */
+    @Test
+    void textOfAnApplicationsUserNeverChanges() {
+        with(api -> assertThat(api.pay(new Account("ann", "acme", null), request))
+                .isEqualTo("d4884b77b28e1e384d4bb128cf494766"));
+    }
+
+    @Test
+    void lazyCollectionsAndReferencesBackToTheUserAreSkipped() {
+        Account entity = new Account("ann", "acme", null);
+
+        with(api -> {
+            String lock = api.order(entity, request);
+            entity.other = new PersistentBag<>(); // reading it would throw
+            assertThat(api.order(entity, request)).isEqualTo(lock);
+
+            entity.other = new ArrayList<>(List.of(new Address("Bonn", entity)));
+            String inBonn = api.save(entity, request);
+            entity.other = new ArrayList<>(List.of(new Address("Rome", entity)));
+            assertThat(api.save(entity, request)).isNotEqualTo(inBonn);
+        });
+    }
+
+    @Test
+    void fieldOfAUserThatCannotBeDigestedIsReportedOnce(CapturedOutput log) {
+        with(api -> {
+            api.save(new Account("ann", "acme", InputStream.nullInputStream()), request);
+            api.save(new Account("bob", "acme", InputStream.nullInputStream()), request);
+        });
+
+        assertThat(log).containsOnlyOnce("Calls that differ only in " + Account.class.getName() + ".other");
+    }
+
+    @Test
+    void multipartRequestCountsOnlyWhereItIsDeclared(CapturedOutput log) {
+        with(api -> {
+            assertThat(List.of(upload(1, "a"), upload(2, "a"), upload(1, "b")).stream()
+                            .map(api::upload))
+                    .doesNotHaveDuplicates()
+                    .contains(api.upload(upload(1, "a")));
+            assertThat(api.pay("ann", upload(1, "a"))).isEqualTo(api.pay("ann", request));
+        });
+
+        assertThat(log).doesNotContain("has no other input");
+    }
+
+    private static MockMultipartHttpServletRequest upload(int content, String title) {
+        MockMultipartHttpServletRequest upload = new MockMultipartHttpServletRequest();
+        upload.addFile(new MockMultipartFile("file", "scan.txt", null, new byte[] {(byte) content}));
+        upload.addParameter("title", title);
+        return upload;
+    }
+
+    static class Webhook {
+
+        @DistributedLock(ARGUMENTS)
+        public void receive(HttpServletRequest request, Principal user) {}
+    }
+
+    @Test
+    void methodWhoseArgumentsAreAllSkippedStartsWithAWarning(CapturedOutput log) {
+        Locking.application(Webhook.class).run(context -> assertThat(context).hasNotFailed());
+
+        assertThat(log).containsOnlyOnce("Webhook.receive(HttpServletRequest, Principal) has no other input");
+    }
+}
