@@ -139,8 +139,8 @@ class RedissonSettingsTests {
 
     @Test
     @ExtendWith(OutputCaptureExtension.class)
-    void nameMapperWithoutANamespaceCausesAWarningWithTheLineToAdd(CapturedOutput output) {
-        ApplicationContextRunner staging = application(config -> prefixNames(
+    void nameMapperWithoutANamespaceCausesAWarningButIsNotCalled(CapturedOutput output) {
+        ApplicationContextRunner staging = application(config -> prefixTenant(
                 config.useSingleServer().setAddress("redis://127.0.0.1:1")));
 
         application(config -> config.useSingleServer().setAddress("redis://127.0.0.1:1"))
@@ -149,16 +149,19 @@ class RedissonSettingsTests {
                 .run(context -> assertThat(context).hasNotFailed());
         assertThat(output).doesNotContain("has a NameMapper");
 
-        staging.run(context -> assertThat(output).containsOnlyOnce("add lock.namespace=staging:shop"));
+        staging.run(context -> assertThat(context).hasNotFailed());
+        assertThat(output).containsOnlyOnce("give each its own lock.namespace");
     }
 
     /** Redisson 3 and 4 have the interface in different packages. */
-    private static void prefixNames(SingleServerConfig server) {
+    private static void prefixTenant(SingleServerConfig server) {
         Method setter = ReflectionUtils.findMethod(SingleServerConfig.class, "setNameMapper", (Class<?>[]) null);
         Object mapper = Proxy.newProxyInstance(
                 Config.class.getClassLoader(),
                 setter.getParameterTypes(),
-                (proxy, method, arguments) -> "staging:" + arguments[0]);
+                (proxy, method, arguments) -> {
+                    throw new IllegalStateException("There is no tenant outside a request");
+                });
         ReflectionUtils.invokeMethod(setter, server, mapper);
     }
 

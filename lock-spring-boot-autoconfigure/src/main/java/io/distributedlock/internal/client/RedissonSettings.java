@@ -1,6 +1,5 @@
 package io.distributedlock.internal.client;
 
-import io.distributedlock.Printable;
 import io.distributedlock.internal.diagnostics.InvalidLockConfigurationException;
 import io.distributedlock.redis.RedisLockBackend;
 import io.lettuce.core.RedisCredentials;
@@ -202,18 +201,14 @@ public final class RedissonSettings {
      * @param namespace the namespace that the locks have by default
      */
     void warnAboutNameMapper(String namespace) {
-        Object mapper = custom("NameMapper");
-        if (mapper != null) {
-            Method map = ClassUtils.getMethod(mapper.getClass(), "map", String.class);
-            Object mapped = ReflectionUtils.invokeMethod(
-                    ClassUtils.getInterfaceMethodIfPossible(map, mapper.getClass()), mapper, namespace);
+        // The mapper is not called for an example, because it may need a request's tenant.
+        if (custom("NameMapper") != null) {
             log.warn(
                     "The Redisson client '{}' has a NameMapper, which does not apply to the locks: all environments on this Redis share"
-                            + " those of the namespace '{}'. To separate them, add lock.namespace={} while no instance is running, because it renames the locks."
-                            + " To keep sharing them, add lock.namespace={}",
+                            + " those of the namespace '{}'. To separate them, give each its own lock.namespace while no instance is running,"
+                            + " because that renames the locks. To keep sharing them, add lock.namespace={}",
                     bean,
                     namespace,
-                    Printable.of(String.valueOf(mapped)),
                     namespace);
         }
     }
