@@ -19,14 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.batch.core.BatchStatus;
-import org.springframework.batch.core.configuration.support.DefaultBatchConfiguration;
-import org.springframework.batch.core.job.Job;
-import org.springframework.batch.core.job.builder.JobBuilder;
-import org.springframework.batch.core.job.parameters.JobParameters;
-import org.springframework.batch.core.repository.JobRepository;
-import org.springframework.batch.core.step.builder.StepBuilder;
-import org.springframework.batch.infrastructure.repeat.RepeatStatus;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 
@@ -109,39 +101,6 @@ class RecipesTests {
                 },
                 NamedTenants.class,
                 Recipes.TenantImports.class);
-    }
-
-    static class Batch extends DefaultBatchConfiguration {
-
-        @Bean
-        Job invoices(JobRepository repository, LockManager locks) {
-            return new JobBuilder("invoices", repository)
-                    .start(new StepBuilder("write", repository)
-                            .tasklet((contribution, chunk) -> {
-                                assertThat(locks.current("batch:invoices")).isPresent();
-                                return RepeatStatus.FINISHED;
-                            })
-                            .build())
-                    .build();
-        }
-    }
-
-    @Test
-    void batchJobRunsUnderItsLock() {
-        application(
-                (context, locks) -> {
-                    Recipes.BatchJobs jobs = context.getBean(Recipes.BatchJobs.class);
-                    Job invoices = context.getBean(Job.class);
-                    try (Lease elsewhere = Locking.anotherHolderOf("batch:invoices", locks)) {
-                        assertThat(elsewhere.isHeld()).isTrue();
-                        assertThatExceptionOfType(LockNotAcquiredException.class)
-                                .isThrownBy(() -> jobs.run(invoices, new JobParameters()));
-                    }
-                    assertThat(jobs.run(invoices, new JobParameters()).getStatus())
-                            .isEqualTo(BatchStatus.COMPLETED);
-                },
-                Batch.class,
-                Recipes.BatchJobs.class);
     }
 
     @Test

@@ -8,10 +8,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import org.springframework.batch.core.BatchStatus;
 import org.springframework.batch.core.job.Job;
 import org.springframework.batch.core.job.JobExecution;
 import org.springframework.batch.core.job.parameters.JobParameters;
 import org.springframework.batch.core.launch.JobOperator;
+import org.springframework.batch.core.repository.JobRepository;
 
 /** The most common use cases. */
 public final class Recipes {
@@ -66,14 +68,23 @@ public final class Recipes {
     public static class BatchJobs {
 
         private final JobOperator operator;
+        private final JobRepository repository;
 
-        public BatchJobs(JobOperator operator) {
+        public BatchJobs(JobOperator operator, JobRepository repository) {
+            this.repository = repository;
             this.operator = operator;
         }
 
         @DistributedLock(name = "batch:#{#job.name}", waitTime = "0")
-        public JobExecution run(Job job, JobParameters parameters) throws Exception {
-            return operator.start(job, parameters);
+        public void run(Job job, JobParameters parameters) throws Exception {
+            repository.findRunningJobExecutions(job.getName()).forEach(operator::recover);
+            JobExecution last = repository.getLastJobExecution(job.getName(), parameters);
+            if (last == null || last.getStatus() != BatchStatus.COMPLETED) {
+                JobExecution execution = operator.start(job, parameters);
+                if (execution.getStatus() != BatchStatus.COMPLETED) {
+                    throw new IllegalStateException("The batch job did not complete: " + execution);
+                }
+            }
         }
     }
 
