@@ -11,7 +11,12 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Import;
 
-@SpringBootTest(properties = "lock.wait-time=0")
+@SpringBootTest(
+        properties = {
+            "lock.wait-time=0",
+            "spring.datasource.url=jdbc:h2:mem:stock",
+            "spring.datasource.driver-class-name=org.h2.Driver"
+        })
 @Import(TestLocks.class)
 class StockTests {
 
