@@ -75,6 +75,7 @@ nav:
       - Other SQL databases: operations/other-databases.md
   - Reference:
       - annotations.md
+      - what-the-annotation-changes.md
       - configuration.md
       - Javadoc: api/index.html
       - Dependencies: dependencies.md

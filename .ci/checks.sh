@@ -47,7 +47,7 @@ expect_smoke_tests() { # BOOT-VERSION CLASS,...
   does_without MongoDB || [[ ,$2, != *,StoreTests,* ]] || classes+=('StoreTests$MongoDb')
   for class in "${classes[@]}"; do
     cases=$(find verification/smoke -path "*/target/$1/surefire-reports/TEST-*.xml" -exec cat {} + |
-      grep -A 1 -F "classname=\"smoke.$class\"") &&
+      grep -A 1 -F ".$class\" time=") &&
       [[ $cases != *'<skipped'* ]] ||
       fail "$class did not run with Spring Boot $1. If it was renamed, rename it in .ci/lanes.sh, too." || return
   done

@@ -94,7 +94,7 @@ lane_applications() {
   step "Slow tests of applications, and the released version's programs and settings"
   build "${slow[@]}" verify "${slow_profiles[@]}" -Pintegrations \
     -Dsurefire.excludes="$(printf 'io/distributedlock/%s/**,' "${core_packages[@]}" "${other_packages[@]}")"'**/*$*'
-  expect_tests $journal ReleasedProgramTests,CorrectnessWithJpaTests,CoroutineTests,OverlapTests
+  expect_tests $journal ReleasedProgramTests,CorrectnessWithJpaTests,CoroutineTests,OverlapTests,AloneTests,CoroutineAloneTests
 }
 
 lane_server-versions() {
@@ -139,7 +139,8 @@ lane_spring-boot() {
   small=LinkTests,SmokeApplicationTests
   full=$small,StarterTests,StoreTests,FeatureTests,TwoInstancesTests,JdbcSliceTests,WebMvcSliceTests,TestLocksTests
   full+=,RedissonSettingsTests,RollingMigrationTests,MovedShopTests,UnusualBeansTests
-  if $all; then with_boot 3.5.16 $full,DifferentialTests; else with_boot 3.5.16 $full; fi
+  boot3=$full,AloneTests,CoroutineAloneTests
+  if $all; then with_boot 3.5.16 $boot3,DifferentialTests; else with_boot 3.5.16 $boot3; fi
   with_boot 4.2.0 $full,DifferentialTests,SbomTests -Dsmoke.peer=3.5.16
   if $all; then
     with_boot 3.4.13 UnsupportedVersionTests -pl minimal -Pboot3 -Dspring-boot.aot.skip

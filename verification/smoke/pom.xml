@@ -16,6 +16,7 @@
         <module>starters</module>
         <module>full</module>
         <module>migration</module>
+        <module>alone</module>
         <module>differential/applications</module>
         <module>differential</module>
     </modules>
