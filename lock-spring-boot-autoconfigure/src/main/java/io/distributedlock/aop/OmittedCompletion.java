@@ -16,10 +16,10 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Releases locks if a reactive transaction ends without {@code afterCompletion}; they would otherwise be renewed forever.
- * Spring omits that callback in two cases. If an {@code afterCommit} callback fails, only a wrapper around that callback
- * can notice. If the commit or a {@code beforeCommit} callback fails with a checked exception, such as Reactor's
- * timeout, Spring only resets its state, which this class polls while the commit is in progress.
+ * Releases locks if a reactive transaction ends without {@code afterCompletion}; they would otherwise be renewed
+ * forever. Spring omits that callback in two cases. If an {@code afterCommit} callback fails, only a wrapper around
+ * that callback can notice. If the commit or a {@code beforeCommit} callback fails with a checked exception, such as
+ * Reactor's timeout, Spring only resets its state, which this class polls while the commit is in progress.
  */
 final class OmittedCompletion implements TransactionSynchronization, Ordered {
 

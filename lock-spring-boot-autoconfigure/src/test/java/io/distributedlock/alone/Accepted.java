@@ -102,7 +102,9 @@ enum Accepted {
                 || (d.isIn("result") && d.with().startsWith("throws LockInterruptedException"));
     }
 
-    /** A stream has its own reactive transaction, but a future's writes and callbacks move to another one, or to none. */
+    /**
+     * A stream has its own reactive transaction, but a future's writes and callbacks move to another one, or to none.
+     */
     private static boolean isOutsideTransaction(Difference d) {
         if (d.facet().endsWith(".transaction")) {
             return !d.facet().startsWith("afterwards");

@@ -22,8 +22,8 @@ import org.springframework.core.KotlinDetector;
 
 /**
  * Plays each {@link Scenario} in an application without the library's auto-configuration, and in one with it. There are
- * no expected values: the first is the oracle. {@code lock.enabled=false} cannot be, because it only moves the locks into
- * memory. Each difference needs a rule in {@link Accepted}, and each rule has to be needed.
+ * no expected values: the first is the oracle. {@code lock.enabled=false} cannot be, because it only moves the locks
+ * into memory. Each difference needs a rule in {@link Accepted}, and each rule has to be needed.
  */
 @Isolated // a cancelled call also waits for the reactive commits of other tests
 @Tag("integrations")

@@ -1,6 +1,5 @@
 package io.distributedlock.alone;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.distributedlock.alone.Scenario.Caller;
@@ -13,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.ConcurrentHashMap;
 import org.reactivestreams.Publisher;
 import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
@@ -24,7 +23,7 @@ import reactor.core.publisher.Flux;
 final class Day implements ObservationHandler<ScheduledTaskObservationContext> {
 
     private final Application application = new Application();
-    private final AtomicInteger ended = new AtomicInteger();
+    private final Set<Work> ended = ConcurrentHashMap.newKeySet();
     private final Class<?> bean;
     private final Caller caller;
 
@@ -78,12 +77,11 @@ final class Day implements ObservationHandler<ScheduledTaskObservationContext> {
     }
 
     private void fire(String how, List<Runnable> tasks) {
-        int expected = ended.get() + application.jobs.size();
+        ended.clear();
         step(how, () -> {
             tasks.forEach(task -> catchThrowable(task::run));
-            assertThat(Trace.eventually(() -> ended.get() == expected))
-                    .as("each firing has ended")
-                    .isTrue();
+            Trace.eventually(() -> ended.size() == application.jobs.size());
+            application.jobs.values().forEach(work -> work.trace.add("hasEnded", ended.contains(work)));
         });
     }
 
@@ -109,6 +107,6 @@ final class Day implements ObservationHandler<ScheduledTaskObservationContext> {
         if (firing.getError() != null) {
             work.trace.add("failures", work.describe(firing.getError()));
         }
-        ended.incrementAndGet();
+        ended.add(work);
     }
 }

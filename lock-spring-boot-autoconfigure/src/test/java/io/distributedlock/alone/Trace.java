@@ -22,7 +22,9 @@ import org.springframework.web.context.request.RequestContextHolder;
 /** What the application has seen in one scenario, by facet. */
 final class Trace {
 
-    /** How long the test waits for something that should happen. It is far below the library's own timeouts of a minute. */
+    /**
+     * How long the test waits for something that should happen. It is far below the library's own timeouts of a minute.
+     */
     static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private final Map<String, String> facets = new ConcurrentHashMap<>();

@@ -31,7 +31,10 @@ import org.springframework.transaction.annotation.Transactional;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** An aspect inside the lock surrounds the method of a stream. {@code AloneTests} covers a healthy store with transactions. */
+/**
+ * An aspect inside the lock surrounds the method of a stream. {@code AloneTests} covers a healthy store with
+ * transactions.
+ */
 @Tag("integrations")
 class StreamAspectTests {
 

@@ -5,11 +5,15 @@ import io.distributedlock.annotation.OnLoss
 import io.distributedlock.annotation.OnOutage
 import io.distributedlock.annotation.ScheduledLock
 import kotlinx.coroutines.flow.Flow
-import kotlinx.coroutines.reactive.asFlow
 import kotlinx.coroutines.reactor.awaitSingleOrNull
 import org.junit.jupiter.api.Test
+import org.springframework.core.ReactiveAdapterRegistry
 import org.springframework.scheduling.annotation.Scheduled
 import org.springframework.transaction.annotation.Transactional
+
+@Suppress("UNCHECKED_CAST")
+private fun flowOf(work: Work) =
+    ReactiveAdapterRegistry.getSharedInstance().getAdapter(Flow::class.java)!!.fromPublisher(work.flux()!!) as Flow<Any>
 
 /** The table for suspend functions and flows. */
 class CoroutineAloneTests : AloneTable() {
@@ -20,7 +24,7 @@ class CoroutineAloneTests : AloneTable() {
         open suspend fun coroutine(work: Work): Any? = work.mono()!!.awaitSingleOrNull()
 
         @DistributedLock("#{#work.lock()}")
-        open fun flow(work: Work): Flow<Any> = work.flux()!!.asFlow()
+        open fun flow(work: Work): Flow<Any> = flowOf(work)
     }
 
     open class Tx {
@@ -31,7 +35,7 @@ class CoroutineAloneTests : AloneTable() {
 
         @Transactional("r2dbc")
         @DistributedLock("#{#work.lock()}")
-        open fun flow(work: Work): Flow<Any> = work.flux()!!.asFlow()
+        open fun flow(work: Work): Flow<Any> = flowOf(work)
     }
 
     open class TxAspects {
@@ -44,7 +48,7 @@ class CoroutineAloneTests : AloneTable() {
         @Transactional("r2dbc")
         @Aspects.Tenant
         @DistributedLock("#{#work.lock()}")
-        open fun flow(work: Work): Flow<Any> = work.flux()!!.asFlow()
+        open fun flow(work: Work): Flow<Any> = flowOf(work)
     }
 
     open class OutageRun {
@@ -55,7 +59,7 @@ class CoroutineAloneTests : AloneTable() {
 
         @Aspects.Tenant
         @DistributedLock("#{#work.lock()}", onOutage = OnOutage.RUN)
-        open fun flow(work: Work): Flow<Any> = work.flux()!!.asFlow()
+        open fun flow(work: Work): Flow<Any> = flowOf(work)
     }
 
     open class TxInterrupt {
@@ -66,7 +70,7 @@ class CoroutineAloneTests : AloneTable() {
 
         @Transactional("r2dbc")
         @DistributedLock("#{#work.lock()}", onLoss = OnLoss.INTERRUPT)
-        open fun flow(work: Work): Flow<Any> = work.flux()!!.asFlow()
+        open fun flow(work: Work): Flow<Any> = flowOf(work)
     }
 
     open class Jobs : JobBean() {

@@ -9,8 +9,8 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 
 /**
- * The other locks of an attempt whose instance has died. They may have been renewed after the job's lock, and so outlive
- * it by up to one renewal interval. The next attempt would mistake them for locks whose work is in progress.
+ * The other locks of an attempt whose instance has died. They may have been renewed after the job's lock, and so
+ * outlive it by up to one renewal interval. The next attempt would mistake them for locks whose work is in progress.
  */
 final class InnerLocks {
 

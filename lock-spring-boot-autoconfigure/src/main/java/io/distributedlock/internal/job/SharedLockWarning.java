@@ -11,7 +11,9 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Warns about jobs with the same lock name. A job that finds its lock taken assumes that its own work is being done. */
+/**
+ * Warns about jobs with the same lock name. A job that finds its lock taken assumes that its own work is being done.
+ */
 final class SharedLockWarning {
 
     private static final Logger log = LoggerFactory.getLogger("io.distributedlock");
