@@ -4,7 +4,6 @@ import io.distributedlock.internal.lease.EngineDiagnostics;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The diagnostics of one engine. */
 record Diagnostics(Outages outages, Watchdog watchdog, EngineClock clock) implements EngineDiagnostics {
@@ -29,7 +28,7 @@ record Diagnostics(Outages outages, Watchdog watchdog, EngineClock clock) implem
         return watchdog.all().stream()
                 .filter(lease -> lease.name().equals(name))
                 .sorted(Comparator.comparingLong(ActiveLease::token))
-                .<Thread>flatMap(lease -> Stream.ofNullable(lease.thread()))
+                .flatMap(lease -> lease.threads().stream())
                 .distinct()
                 .toList();
     }
