@@ -19,6 +19,15 @@ final class InnerLocks {
     private InnerLocks() {}
 
     /**
+     * Whether such locks may exist. A graceful shutdown releases them, and does not count as an attempt. An attempt of
+     * this instance has released them too.
+     */
+    static boolean mayRemain(JobState state, JobRunner runner) {
+        JobRunner.OwnRun own = runner.lastRun().get();
+        return state.attempts() > 0 && (own == null || own.token() != state.openToken());
+    }
+
+    /**
      * Waits for two fifths of the job's lease time, which is a little more than the renewal interval. The wait does not
      * count towards the {@code maxHoldTime}.
      *

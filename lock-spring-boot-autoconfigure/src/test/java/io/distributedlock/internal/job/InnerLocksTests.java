@@ -2,12 +2,17 @@ package io.distributedlock.internal.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.Lease;
 import io.distributedlock.LockRequest;
 import io.distributedlock.Locking;
 import io.distributedlock.job.JobRecord.Outcome;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** The locks that a job acquires while it runs can outlive its own lock after a crash. */
@@ -36,7 +41,8 @@ class InnerLocksTests extends JobFixture {
 
         two.runAt(DUE.plusSeconds(10), this::workUnlessInnerLockIsTaken);
 
-        assertThat(runs).containsExactly("dying", "two", "work");
+        awaitRuns("dying", "two", "work");
+        nobodyWaits();
         assertThat(two.last().outcome()).isEqualTo(Outcome.DONE);
     }
 
@@ -47,19 +53,20 @@ class InnerLocksTests extends JobFixture {
 
         two.runAt(DUE.plusSeconds(60), this::workUnlessInnerLockIsTaken);
 
-        assertThat(runs).containsExactly("dying", "two", "work");
+        awaitRuns("dying", "two", "work");
     }
 
     @Test
     void waitDoesNotUseUpTheMaxHoldTime() {
         lock = lock.leaseTime(Duration.ofHours(1)).maxHoldTime(Duration.ofMinutes(1));
         die(DUE, dying -> {});
+        CompletableFuture<Duration> remaining = new CompletableFuture<>();
 
         two.runAt(
                 DUE,
-                () -> assertThat(two.engine.current(JOB).orElseThrow().remaining())
-                        .isBetween(Duration.ofMinutes(24), Duration.ofMinutes(25)));
+                () -> remaining.complete(two.engine.current(JOB).orElseThrow().remaining()));
 
+        assertThat(remaining.join()).isBetween(Duration.ofMinutes(24), Duration.ofMinutes(25));
         assertThat(two.sleptNanos).hasValue(Duration.ofMinutes(24).toNanos());
     }
 
@@ -69,6 +76,7 @@ class InnerLocksTests extends JobFixture {
         two.whileSleeping = () -> two.isStopping = true;
 
         two.runAt(DUE);
+        await().until(() -> two.isStopping);
         one.runAt(DUE);
 
         awaitRuns("dying", "one");
@@ -87,5 +95,36 @@ class InnerLocksTests extends JobFixture {
 
         assertThat(runs).containsExactly("one", "two", "two");
         assertThat(two.sleptNanos).hasValue(0);
+    }
+
+    @Test
+    void standbyDoesNotOccupyTheScheduler() {
+        die(DUE, dying -> {});
+        List<Runnable> submitted = new CopyOnWriteArrayList<>();
+        Instance third = new Instance("third", store.anotherClient(), submitted::add);
+
+        holdByADeadInstance();
+        third.runAt(DUE);
+        endTheDeadLease();
+        await().until(() -> !submitted.isEmpty());
+        third.engine.close();
+
+        assertThat(third.sleptNanos).hasValue(Duration.ofSeconds(6).toNanos());
+        assertThat(runs).containsExactly("dying");
+    }
+
+    @Test
+    void instanceThatHasLostTheLockDoesNotWaitForItself() {
+        AtomicBoolean isFirst = new AtomicBoolean(true);
+        assertThatIllegalStateException()
+                .isThrownBy(() -> one.runAt(DUE, () -> {
+                    if (isFirst.getAndSet(false)) {
+                        one.engine.forceRelease(JOB);
+                        throw new IllegalStateException("lost");
+                    }
+                }));
+
+        awaitRuns("one", "one");
+        assertThat(one.sleptNanos).hasValue(0);
     }
 }

@@ -46,7 +46,8 @@ class RunNowTests extends SpringJobFixture {
             fireAt(DUE, context);
             fireAt(DUE.plusSeconds(600), context);
 
-            assertThat(seen.all).containsExactly(Optional.empty(), Optional.of(DUE), Optional.empty());
+            assertThat(seen.all).containsExactly(Optional.of(DUE), Optional.of(DUE), Optional.of(DUE));
+            assertThat(status(context).lastRun().began()).isEqualTo(DUE);
         });
     }
 
