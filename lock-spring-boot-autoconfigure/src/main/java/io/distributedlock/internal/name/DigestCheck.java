@@ -69,9 +69,9 @@ final class DigestCheck {
 
     /** Only a warning, because such a method may have no content at all. */
     private void warnIfNothingIsSubmitted() {
-        List<WebArgument> kinds = Stream.of(method.getParameters())
-                .filter(parameter -> ArgumentRole.of(parameter) != ArgumentRole.SUBMITTED)
-                .map(parameter -> WebArgument.of(parameter.getType()))
+        List<WebArgument> kinds = IntStream.range(0, method.getParameterCount())
+                .filter(i -> ArgumentRole.of(method, i) != ArgumentRole.SUBMITTED)
+                .mapToObj(i -> WebArgument.of(method.getParameterTypes()[i]))
                 .filter(kind -> kind == WebArgument.CONTEXT || kind == WebArgument.USER)
                 .toList();
         if (kinds.size() == method.getParameterCount() && kinds.contains(WebArgument.CONTEXT)) {

@@ -1,6 +1,8 @@
 package io.distributedlock.internal.name;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import io.distributedlock.LockManager;
 import io.distributedlock.Locking;
@@ -12,9 +14,12 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import org.hibernate.collection.spi.PersistentBag;
+import org.hibernate.proxy.HibernateProxy;
+import org.hibernate.proxy.LazyInitializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -26,8 +31,10 @@ import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockMultipartFile;
 import org.springframework.mock.web.MockMultipartHttpServletRequest;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
+import org.springframework.security.core.Authentication;
 import org.springframework.security.core.GrantedAuthority;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
+import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.core.userdetails.User;
 import org.springframework.security.core.userdetails.UserDetails;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -223,7 +230,7 @@ class DigestedUserTests {
             api.save(new Account("bob", "acme", InputStream.nullInputStream()), request);
         });
 
-        assertThat(log).containsOnlyOnce("Calls that differ only in " + Account.class.getName() + ".other");
+        assertThat(log).containsOnlyOnce("digest() ignores " + Account.class.getName() + ".other");
     }
 
     @Test
@@ -257,5 +264,84 @@ class DigestedUserTests {
         Locking.application(Webhook.class).run(context -> assertThat(context).hasNotFailed());
 
         assertThat(log).containsOnlyOnce("Webhook.receive(HttpServletRequest, Principal) has no other input");
+    }
+
+    /** Has neither equals() nor getters, so it is no value. */
+    static class Entity {
+
+        final long id;
+
+        Entity(long id) {
+            this.id = id;
+        }
+    }
+
+    static class Wrapper {
+
+        final String role = "user";
+        final Object entity;
+
+        Wrapper(Object entity) {
+            this.entity = entity;
+        }
+    }
+
+    @Test
+    void principalsThatDifferOnlyInWhatCannotBeDigestedStayApart() {
+        with(api -> assertThat(api.pay(signedIn(new Wrapper(new Entity(1))), request))
+                .isNotEqualTo(api.pay(signedIn(new Wrapper(new Entity(2))), request)));
+    }
+
+    @Test
+    void lazyReferenceCountsByItsIdentifier() {
+        with(api -> assertThat(api.order(new Account("admin", null, proxyOf(1)), request))
+                .isEqualTo(api.order(new Account("admin", null, proxyOf(1)), request))
+                .isNotEqualTo(api.order(new Account("admin", null, proxyOf(2)), request)));
+    }
+
+    private static HibernateProxy proxyOf(long id) {
+        LazyInitializer initializer = mock();
+        when(initializer.getInternalIdentifier()).thenReturn(id);
+        HibernateProxy proxy = mock();
+        when(proxy.getHibernateLazyInitializer()).thenReturn(initializer);
+        return proxy;
+    }
+
+    @SuppressWarnings("serial")
+    static class Customer extends User {
+
+        final Object other;
+
+        Customer(String password, Object other) {
+            super("ann", password, List.of());
+            this.other = other;
+        }
+    }
+
+    @Test
+    void viewOfALazyCollectionDoesNotFailTheCall() {
+        with(api -> assertThat(api.order(
+                        new Account("ann", "acme", Collections.unmodifiableList(new PersistentBag<>())), request))
+                .isEqualTo(api.order(new Account("ann", "acme", null), request)));
+    }
+
+    @Test
+    void signedInUserIsRecognizedWithoutAnAnnotation() {
+        with(api -> {
+            List<String> locks = new ArrayList<>();
+            for (Customer loaded :
+                    List.of(new Customer("salt 1", Instant.EPOCH), new Customer("salt 2", Instant.MAX))) {
+                SecurityContextHolder.getContext().setAuthentication((Authentication) signedIn(loaded));
+                try {
+                    locks.add(api.pay(loaded, request));
+                } finally {
+                    SecurityContextHolder.clearContext();
+                }
+            }
+
+            assertThat(locks.get(0)).isEqualTo(locks.get(1));
+            assertThat(api.pay(new Customer("old", null), request))
+                    .isNotEqualTo(api.pay(new Customer("new", null), request));
+        });
     }
 }
