@@ -28,9 +28,9 @@ final class Coroutines {
         Continuation<?> continuation = (Continuation<?>) Objects.requireNonNull(arguments[last], "no continuation");
         arguments[last] =
                 new WithElement<>(continuation, continuation.getContext().plus(element));
-        // Spring has converted the result to a publisher.
-        return (Publisher<?>) Objects.requireNonNull(
-                GuardedInvocation.proceedElsewhere(call.invocableClone(arguments)), "no publisher");
+        // Spring has converted the method's result to a publisher, but a cache returns a plain value.
+        return ReactiveCall.publisher(
+                call.getMethod(), GuardedInvocation.proceedElsewhere(call.invocableClone(arguments)));
     }
 
     private record WithElement<T>(Continuation<T> continuation, CoroutineContext context) implements Continuation<T> {

@@ -7,6 +7,7 @@ import io.distributedlock.annotation.ScheduledLock
 import kotlinx.coroutines.flow.Flow
 import kotlinx.coroutines.reactor.awaitSingleOrNull
 import org.junit.jupiter.api.Test
+import org.springframework.cache.annotation.Cacheable
 import org.springframework.core.ReactiveAdapterRegistry
 import org.springframework.scheduling.annotation.Scheduled
 import org.springframework.transaction.annotation.Transactional
@@ -73,6 +74,17 @@ class CoroutineAloneTests : AloneTable() {
         open fun flow(work: Work): Flow<Any> = flowOf(work)
     }
 
+    open class Cache {
+
+        @Cacheable("results", key = "#work.lock()")
+        @DistributedLock("#{#work.lock()}")
+        open suspend fun coroutine(work: Work): Any? = work.mono()!!.awaitSingleOrNull()
+
+        @Cacheable("results", key = "#work.lock()")
+        @DistributedLock("#{#work.lock()}")
+        open fun flow(work: Work): Flow<Any> = flowOf(work)
+    }
+
     open class Jobs : JobBean() {
 
         private suspend fun run(method: String) {
@@ -107,6 +119,7 @@ class CoroutineAloneTests : AloneTable() {
                 Declared.PLAIN to Plain::class.java,
                 Declared.TX to Tx::class.java,
                 Declared.TX_ASPECTS to TxAspects::class.java,
+                Declared.CACHE to Cache::class.java,
                 Declared.OUTAGE_RUN to OutageRun::class.java,
                 Declared.TX_INTERRUPT to TxInterrupt::class.java,
             ),
