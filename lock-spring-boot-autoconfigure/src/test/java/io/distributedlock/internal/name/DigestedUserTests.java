@@ -178,7 +178,8 @@ class DigestedUserTests {
                     .isEqualTo(api.pay(signedIn(new Login(7, 2)), request))
                     .isNotEqualTo(api.pay(signedIn(new Login(8, 1)), request));
             assertThat(api.order(new Account("ann", "acme", Instant.EPOCH), request))
-                    .isEqualTo(api.order(new Account("ann", "acme", Instant.MAX), request));
+                    .isEqualTo(api.order(new Account("ann", "acme", Instant.MAX), request))
+                    .isEqualTo(api.order(new Account("ann", "acme", 1_800_000_000_000L), request));
         });
     }
 
