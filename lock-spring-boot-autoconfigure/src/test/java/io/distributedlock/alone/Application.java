@@ -128,7 +128,7 @@ final class Application implements AutoCloseable {
         context.registerBean(Application.class, () -> this, definition -> definition.setDestroyMethodName(""));
         context.registerBean(ObservationRegistry.class, () -> observations);
         context.registerBean("taskScheduler", Timer.class, () -> timer);
-        context.registerBean("taskExecutor", Executor.class, () -> executor::execute);
+        context.registerBean("taskExecutor", Executor.class, () -> executor);
         context.registerBean("jdbc", PlatformTransactionManager.class, transactions::getTransactionManager);
         context.registerBean("r2dbc", R2dbcTransactionManager.class, () -> reactiveTransactions);
         context.registerBean(CacheManager.class, () -> new ConcurrentMapCacheManager());
