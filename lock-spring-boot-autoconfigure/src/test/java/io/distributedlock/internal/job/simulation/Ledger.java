@@ -193,7 +193,8 @@ final class Ledger {
         if (origin != token) {
             world.log("recorded late");
         }
-        if (ended.isStartSent || record.outcome() == Outcome.DONE) {
+        // A run that could not read the records sends no start.
+        if (ended.isStartSent || ended.instance != null || record.outcome() == Outcome.DONE) {
             // Without takeOver, a run also fails if it is interrupted or cannot reach its checkpoint.
             Outcome outcome = ended.outcome == null && !scenario.takesOver() ? Outcome.FAILED : ended.outcome;
             if (record.outcome() != outcome || !record.due().equals(ended.due)) {
