@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 /** A suspected outage of one shard, which a failed probe confirms. All times are those of the monotonic clock. */
 final class Outage {
 
+    private static final Duration VALIDITY = Duration.ofSeconds(10);
+
     final OutageCounts counts = new OutageCounts();
 
     /** Completes with {@code true} when a probe has failed, and with {@code false} if the store replies first. */
@@ -24,12 +26,25 @@ final class Outage {
     private final Set<Waiter> waiting = new LinkedHashSet<>();
     private volatile @Nullable Probe failed;
     private volatile boolean ended;
+    private volatile long renewed;
 
-    Outage(long since) {
+    Outage(long since, long now) {
         this.since = since;
+        this.renewed = now;
     }
 
-    void confirm(Probe probe) {
+    /** A suspicion is renewed by each tick of its probe, and a verdict only by another failed probe. */
+    void renew(long now) {
+        renewed = now;
+    }
+
+    /** Whether it no longer proves anything: the JVM was paused, or an error has ended the probes. */
+    boolean isExpired(long now) {
+        return now - renewed > VALIDITY.toNanos();
+    }
+
+    void confirm(Probe probe, long now) {
+        renew(now);
         failed = probe;
         verdict.complete(true);
     }

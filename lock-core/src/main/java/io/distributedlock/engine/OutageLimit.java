@@ -4,9 +4,9 @@ import io.distributedlock.LockBackendException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides who waits during an outage. Calls with another way to go on do not. Of the others only a few do, so that they
- * cannot occupy all threads of the application; jobs, elections and callers that hold a lock are exempt from that
- * limit.
+ * Decides who waits during an outage. Calls with another way to go on do not begin to wait. Of the others only a few
+ * do, so that they cannot occupy all threads of the application; jobs, elections and callers that hold a lock are
+ * exempt from that limit.
  */
 record OutageLimit(int limit, Outages outages, LocalQueues queues, Failures failures, EngineClock clock) {
 
@@ -41,7 +41,8 @@ record OutageLimit(int limit, Outages outages, LocalQueues queues, Failures fail
         boolean isBehindHolder = skips && queues.isHeldHere(waiter.name());
         boolean isOutage = outage.isUnavailable() && !isBehindHolder;
         if (skips && isOutage) {
-            return failures.inOutage(waiter.name(), outage, now);
+            // A call that is already waiting may be behind a holder that keeps its lock, so it keeps its wait time.
+            return waiter.hasEntered() ? null : failures.inOutage(waiter.name(), outage, now);
         }
         return waiter.holdsALock() || waiter.request().isJobOrElection() || outage.admits(waiter, limit, now)
                 ? null

@@ -62,8 +62,20 @@ final class Outages {
     /** Returns the suspected or confirmed outage of a lock's shard, if any. */
     @Nullable
     Outage suspected(String name) {
-        Outage outage = byShard.isEmpty() ? null : byShard.get(shardOf(name));
+        Outage outage = byShard.isEmpty() ? null : unlessExpired(shardOf(name));
         return outage == null || outage.hasEnded() ? null : outage;
+    }
+
+    /** Calls that skip an outage do not reach the store, so they would not notice that its probes have stopped. */
+    private @Nullable Outage unlessExpired(String shard) {
+        Outage outage = byShard.get(shard);
+        if (outage == null || !outage.isExpired(clock.nanos())) {
+            return outage;
+        }
+        byShard.remove(shard, outage);
+        outage.end();
+        outage.verdict.complete(false);
+        return null;
     }
 
     @Nullable
@@ -84,7 +96,8 @@ final class Outages {
         }
         long now = clock.nanos();
         String shard = shardOf(name);
-        Outage begun = new Outage(now - Math.min(now - sent, ReplyTimeout.DURATION.toNanos()));
+        Outage begun = new Outage(now - Math.min(now - sent, ReplyTimeout.DURATION.toNanos()), now);
+        unlessExpired(shard);
         Outage known = byShard.putIfAbsent(shard, begun);
         if (known == null) {
             after(Duration.ZERO, () -> probe(name, shard, begun));
@@ -106,20 +119,22 @@ final class Outages {
 
     private void probe(String name, String shard, Outage outage) {
         if (!outage.hasEnded()) {
-            String holder = clock.environment().newId().toString();
-            tick(
-                    new Probe(backend, lockIn(shard, name), holder, () -> end(shard, outage)),
-                    name,
-                    shard,
-                    outage,
-                    clock.now());
+            Probe probe = new Probe(
+                    backend,
+                    claim -> lockIn(shard, name, claim),
+                    clock.environment(),
+                    outage.isConfirmed(),
+                    () -> end(shard, outage));
+            tick(probe, name, shard, outage, clock.now());
         }
     }
 
-    private String lockIn(String shard, String suspect) {
+    /** Successive claims use different locks, and so different connections of a backend that has several. */
+    private String lockIn(String shard, String suspect, int claim) {
         return IntStream.range(0, MAX_NAMES_TRIED)
                 .mapToObj(number -> probedLock + number)
                 .filter(name -> shard.isEmpty() || shardOf(name).equals(shard))
+                .skip(claim)
                 .findFirst()
                 .orElse(suspect);
     }
@@ -132,6 +147,9 @@ final class Outages {
             outage.verdict.complete(false);
             return;
         }
+        if (!outage.isConfirmed()) {
+            outage.renew(now.nanos());
+        }
         boolean provesNothing = outage.hasEnded()
                 || now.nanosSince(last) > Probe.TICK.plus(PAUSE).toNanos();
         if (!provesNothing && probe.tick()) {
@@ -139,13 +157,13 @@ final class Outages {
         } else {
             probe.end();
             if (!provesNothing) {
-                outage.confirm(probe);
+                outage.confirm(probe, now.nanos());
             }
             probe(name, shard, outage);
         }
         if (outage.isConfirmed()) {
             if (probe.isRejected()) {
-                outage.confirm(probe); // no method may run without its lock until this probe has timed out
+                outage.confirm(probe, now.nanos()); // no method may run without its lock until this probe has timed out
             }
             onTick.run();
         }

@@ -1,16 +1,20 @@
 package io.distributedlock.engine;
 
 import io.distributedlock.HolderInfo;
+import io.distributedlock.internal.Environment;
 import io.distributedlock.spi.LockBackend;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.support.Causes;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the store whether it grants locks: a claim on a dedicated lock, retried until the reply timeout. That timeout is
+ * Asks the store whether it grants locks: claims on dedicated locks, sent until the reply timeout. That timeout is
  * counted in ticks of the timer, so it does not elapse while this JVM gets no CPU time.
  */
 final class Probe {
@@ -19,39 +23,69 @@ final class Probe {
 
     private static final long TICKS = ReplyTimeout.DURATION.dividedBy(TICK);
 
-    /** A wrong password is tried once a second, because the store may log each attempt. */
-    private static final int TICKS_AFTER_REJECTION = 4;
+    /** A store that is known to fail gets one attempt a second, because each may cost it a login and a log line. */
+    private static final int TICKS_PER_ATTEMPT_WHILE_FAILING = 4;
 
     /** Whatever a probe leaves in the store expires after this time. */
     private static final Duration LEASE = Duration.ofSeconds(5);
 
     private final LockBackend backend;
-    private final LockClaim claim;
+    private final IntFunction<String> locks;
+    private final Environment environment;
+    private final boolean isRepeated;
     private final Runnable onReply;
+    private final List<LockClaim> claims = new ArrayList<>();
     private int ticks;
-    private volatile boolean needsAttempt = true;
+    private CompletableFuture<?> lastAttempt = new CompletableFuture<>();
     private volatile boolean ended;
     private volatile @Nullable Throwable failure;
     private volatile @Nullable Throwable rejection;
 
-    /** The claim is shared, so that the store has to write it even if an earlier probe still holds the lock. */
-    Probe(LockBackend backend, String lock, String holder, Runnable onReply) {
+    /**
+     * @param locks returns the lock for the claim with this number
+     * @param isRepeated whether an earlier probe has failed
+     */
+    Probe(
+            LockBackend backend,
+            IntFunction<String> locks,
+            Environment environment,
+            boolean isRepeated,
+            Runnable onReply) {
         this.backend = backend;
-        this.claim = LockClaim.exclusive(lock, holder, LEASE, new HolderInfo("outage probe", "", "lock-timer"))
-                .shared(0);
+        this.locks = locks;
+        this.environment = environment;
+        this.isRepeated = isRepeated;
         this.onReply = onReply;
     }
 
     /** @return false once the probe has failed */
     boolean tick() {
-        if (ticks++ >= TICKS && !backend.isQueued(claim.name())) {
+        boolean isOvertime = ticks >= TICKS;
+        if (isOvertime && claims.stream().noneMatch(claim -> backend.isQueued(claim.name()))) {
             return false;
         }
-        if (needsAttempt && (rejection == null || ticks % TICKS_AFTER_REJECTION == 0)) {
-            needsAttempt = false;
-            send(() -> backend.acquire(claim)).whenComplete((grant, thrown) -> replied(thrown));
+        boolean isDue = !(isRepeated || rejection != null) || ticks % TICKS_PER_ATTEMPT_WHILE_FAILING == 0;
+        ticks++;
+        if (isDue && lastAttempt.isDone()) {
+            attempt(claims.get(claims.size() - 1));
+        } else if (isDue && !isOvertime) {
+            attempt(newClaim()); // one silent connection or server must not decide
         }
         return true;
+    }
+
+    /** The claim is shared, so that the store has to write it even if an earlier probe still holds the lock. */
+    private LockClaim newClaim() {
+        HolderInfo info = new HolderInfo("outage probe", "", "lock-timer");
+        LockClaim claim = LockClaim.exclusive(
+                        locks.apply(claims.size()), environment.newId().toString(), LEASE, info)
+                .shared(0);
+        claims.add(claim);
+        return claim;
+    }
+
+    private void attempt(LockClaim claim) {
+        lastAttempt = send(() -> backend.acquire(claim)).whenComplete((grant, thrown) -> replied(thrown));
     }
 
     private void replied(@Nullable Throwable thrown) {
@@ -59,7 +93,6 @@ final class Probe {
             Throwable cause = Causes.unwrap(thrown);
             failure = cause;
             rejection = backend.isOutage(cause) ? rejection : cause;
-            needsAttempt = true;
         } else if (!ended) { // a withdrawn claim ends without the store
             onReply.run();
         }
@@ -78,7 +111,7 @@ final class Probe {
 
     void end() {
         ended = true;
-        send(() -> backend.release(claim, Duration.ZERO));
+        claims.forEach(claim -> send(() -> backend.release(claim, Duration.ZERO)));
     }
 
     /** A backend that throws is treated like a request that failed. */

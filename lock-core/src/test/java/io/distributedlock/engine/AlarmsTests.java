@@ -1,6 +1,7 @@
 package io.distributedlock.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.distributedlock.spi.support.Alarms;
 import java.time.Duration;
@@ -28,6 +29,19 @@ class AlarmsTests {
         time.pass(Duration.ofMillis(30));
         assertThat(rung).containsExactly("first", "third");
         assertThat(alarms.size()).isZero();
+    }
+
+    @Test
+    void alarmThatThrowsDoesNotDropThoseThatAreDueWithIt() {
+        alarms.set(Duration.ofMillis(10).toNanos(), () -> {
+            throw new OutOfMemoryError("planted");
+        });
+        set(10, "second");
+
+        catchThrowable(() -> time.pass(Duration.ofMillis(10)));
+        time.pass(Duration.ofMillis(1));
+
+        assertThat(rung).containsExactly("second");
     }
 
     @Test

@@ -202,10 +202,10 @@ class OutageTests extends EngineFixture {
     void lookupBetweenTwoFailuresDoesNotEndTheOutage() {
         try (Lease held = other.acquireAsync(order.leaseTime(ofMinutes(5))).join()) {
             backend.line = Line.UNRESPONSIVE;
-            call(order.waitTime(ofSeconds(20)));
+            call(order.waitTime(ofMillis(20_100))); // its lookup falls between two attempts of the probe
             traffic(Line.DOWN, 18);
             backend.line = Line.UNRESPONSIVE;
-            answerOnlyTheLookupIn(ofSeconds(1));
+            answerOnlyTheLookupIn(ofMillis(1_100));
 
             traffic(Line.DOWN, 2);
 
@@ -256,7 +256,7 @@ class OutageTests extends EngineFixture {
         time.pass(ofSeconds(6));
         calls.clear();
         backend.line = Line.UP;
-        time.pass(Probe.TICK);
+        time.pass(ofSeconds(1));
         backend.delay(time, ofMillis(20));
 
         IntStream.range(0, 100).forEach(i -> call());

@@ -5,6 +5,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.distributedlock.Lease;
 import io.distributedlock.LeaseGroup;
@@ -17,6 +18,7 @@ import io.distributedlock.spi.support.Causes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -24,7 +26,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A healthy store never has an outage, and a known outage costs a call with {@code onOutage = RUN} no waiting. */
+/**
+ * A store that replies has no outage, and a call with {@code onOutage = RUN} that begins in a known one does not wait.
+ */
 class ProbeTests extends EngineFixture {
 
     private static final CallOptions RUN = CallOptions.ORDINARY.skippingOutage(true);
@@ -78,7 +82,7 @@ class ProbeTests extends EngineFixture {
     void failureRightAfterARecoveryIsProbedLater() {
         knownOutage(Line.DOWN);
         backend.line = Line.UP;
-        time.pass(ofMillis(500));
+        time.pass(ofSeconds(1));
         long before = probes();
 
         backend.line = Line.DOWN;
@@ -191,15 +195,78 @@ class ProbeTests extends EngineFixture {
     }
 
     @Test
-    void callThatAlreadyWaitsGoesOnWithTheVerdict() {
+    void callThatAlreadyWaitsKeepsItsWaitTime() {
         backend.line = Line.DOWN;
-        CompletableFuture<Lease> call = run(order.waitTime(ofMinutes(1)));
+        call(order.waitTime(ZERO));
+        time.pass(ofMillis(2_500));
+        List<CompletableFuture<Lease>> calls = Stream.generate(() -> run(order.waitTime(ofMinutes(1))))
+                .limit(20)
+                .toList();
 
-        time.pass(ofMillis(2_900));
-        assertThat(call).isNotDone();
+        time.pass(ofMillis(59_900));
+        assertThat(calls).noneMatch(CompletableFuture::isDone);
         time.pass(ofMillis(100));
 
-        assertThat(isOutage(call)).isTrue();
+        assertThat(calls).allMatch(ProbeTests::isOutage);
+    }
+
+    @Test
+    void callsBehindAHolderGetTheLockInTurnAfterAShortOutage() {
+        Lease held = other.acquireAsync(order.leaseTime(ofMinutes(5))).join();
+        List<CompletableFuture<Lease>> calls = Stream.generate(() -> run(order.waitTime(ofSeconds(20))))
+                .limit(20)
+                .toList();
+        knownOutage(Line.DOWN);
+        time.pass(ofSeconds(1));
+        assertThat(calls).noneMatch(CompletableFuture::isDone);
+
+        backend.line = Line.UP;
+        held.releaseAsync();
+        time.pass(ofSeconds(2));
+
+        assertThat(calls).allSatisfy(call -> assertThat(call).isCompleted());
+    }
+
+    @Test
+    void oneSilentRequestOfAProbeIsNoOutage() {
+        backend.line = Line.UNRESPONSIVE;
+        CompletableFuture<Lease> call = run(order.waitTime(ZERO));
+        while (probes() == 0) {
+            time.pass(ofMillis(10));
+        }
+        backend.line = Line.UP;
+
+        time.pass(ofSeconds(10));
+
+        assertThat(isOutage(call)).isFalse();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DOWN", "UNRESPONSIVE", "REJECTING"})
+    void confirmedFailureIsProbedOnceASecond(Line line) {
+        knownOutage(line);
+        time.pass(ofSeconds(10));
+        int before = backend.acquires.size();
+
+        time.pass(ofSeconds(30));
+
+        assertThat(backend.acquires.size() - before).isEqualTo(30);
+    }
+
+    @Test
+    void verdictExpiresIfAnErrorHasEndedTheProbes() {
+        knownOutage(Line.DOWN);
+        backend.isQueued = name -> {
+            throw new OutOfMemoryError("planted");
+        };
+        catchThrowable(() -> time.pass(ofSeconds(4)));
+        backend.isQueued = name -> false;
+        backend.line = Line.UP;
+        assertThat(isOutage(run(order))).isTrue();
+
+        time.pass(ofSeconds(10));
+
+        assertThat(run(order)).isCompleted();
     }
 
     @Test
@@ -238,7 +305,10 @@ class ProbeTests extends EngineFixture {
         time.pass(ofSeconds(1));
         assertThat(waiting).isNotDone();
         held.releaseAsync();
-        time.pass(Probe.TICK);
+        time.pass(ofMillis(3_900));
+        assertThat(waiting).isNotDone();
+        time.pass(ofMillis(100));
+
         assertThat(isOutage(waiting)).isTrue();
     }
 
@@ -246,7 +316,7 @@ class ProbeTests extends EngineFixture {
     void rejectionIsNoOutageEvenRightAfterOne() {
         knownOutage(Line.DOWN);
         backend.line = Line.REJECTING;
-        time.pass(Probe.TICK);
+        time.pass(ofSeconds(1));
 
         CompletableFuture<Lease> call = run(order);
         time.pass(ofSeconds(5));
@@ -259,7 +329,6 @@ class ProbeTests extends EngineFixture {
     void outageEndsWithoutAnyCallAndTheLogHasItsDuration(Line line) {
         knownOutage(line);
         time.pass(ofSeconds(15));
-        assertThat(probes()).as("one at a time").isBetween(6L, 7L);
 
         backend.line = Line.UP;
         time.pass(ofSeconds(3));

@@ -57,7 +57,7 @@ final class Overload extends ForwardingLockBackend {
 
     private long failingSince = NEVER;
     private int intervalsOverTheLimit;
-    private String probed = "";
+    private final Set<String> probed = new HashSet<>();
 
     /** All calls may wait for a warm-up, such as that of a quorum whose nodes have just restarted. */
     private boolean isWarmingUp;
@@ -121,7 +121,7 @@ final class Overload extends ForwardingLockBackend {
                 .filter(call -> !call.isDone())
                 .count();
         // A probe that is still in the backend's own queue proves nothing. The backend's timeouts end that.
-        boolean awaitsProbe = !probed.isEmpty() && backend.isQueued(probed);
+        boolean awaitsProbe = probed.stream().anyMatch(backend::isQueued);
         boolean isOverTheLimit = isLong && !isWarmingUp && !awaitsProbe && waiting > MAX_WAITING_IN_OUTAGE;
         intervalsOverTheLimit = isOverTheLimit ? intervalsOverTheLimit + 1 : 0;
         if (intervalsOverTheLimit > GRACE_INTERVALS) {
@@ -163,7 +163,9 @@ final class Overload extends ForwardingLockBackend {
     @Override
     public CompletableFuture<Optional<LockGrant>> acquire(LockClaim claim) {
         long sent = now();
-        probed = claim.name().startsWith("outage-probe:") ? claim.name() : probed;
+        if (claim.name().startsWith("outage-probe:")) {
+            probed.add(claim.name());
+        }
         return super.acquire(claim).whenComplete((grant, failure) -> {
             if (failure == null && (grant.isPresent() || !withdrawn.contains(claim.holder()))) {
                 recovered();

@@ -2,12 +2,15 @@ package io.distributedlock.aop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.LockBackendException;
 import io.distributedlock.LockException;
 import io.distributedlock.LockListener;
 import io.distributedlock.LockManager;
 import io.distributedlock.LockNotAcquiredException;
+import io.distributedlock.LockRequest;
 import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.Guarantee;
@@ -136,9 +139,14 @@ public class OnOutageTests {
     }
 
     @Test
-    void knownOutageCostsNoWaiting() {
+    void callThatBeginsInAKnownOutageDoesNotWait() {
         withoutStore(application).withPropertyValues("lock.wait-time=1h").run(context -> {
             Catalog catalog = context.getBean(Catalog.class);
+            LockManager locks = context.getBean(LockManager.class);
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> catchThrowable(() -> locks.tryAcquire(LockRequest.of("first")))
+                                    instanceof LockBackendException store
+                            && store.isOutage());
 
             List<CompletableFuture<String>> calls = concurrently(Stream.of(
                     () -> catalog.refresh(7),

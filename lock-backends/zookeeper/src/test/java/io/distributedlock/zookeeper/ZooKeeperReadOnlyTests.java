@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.distributedlock.spi.LockClaim;
+import io.distributedlock.testserver.ContendedLock;
 import io.distributedlock.testserver.ZooKeeperInstances;
 import java.time.Duration;
 import java.util.Map;
@@ -63,6 +64,19 @@ class ZooKeeperReadOnlyTests {
             }
         } finally {
             System.clearProperty(READ_ONLY_MODE);
+        }
+    }
+
+    @Test
+    void contendedLockSurvivesAShortLossOfTheQuorum() throws Exception {
+        try (TestingCluster ensemble =
+                new TestingCluster(ZooKeeperInstances.create(SETTINGS), ZooKeeperInstances.create(SETTINGS))) {
+            ensemble.start();
+            InstanceSpec server = ensemble.getInstances().iterator().next();
+            ZooKeeperSettings settings = ZooKeeperSettings.of(ensemble.getConnectString(), "shop");
+            try (ContendedLock lock = new ContendedLock(() -> new ZooKeeperLockBackend(settings))) {
+                lock.surviveReadOnlyPhase(() -> ensemble.killServer(server), () -> ensemble.restartServer(server));
+            }
         }
     }
 }

@@ -1,15 +1,21 @@
 package io.distributedlock.testserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.Lease;
+import io.distributedlock.LockBackendException;
+import io.distributedlock.LockException;
 import io.distributedlock.LockRequest;
 import io.distributedlock.election.LeaderElection;
 import io.distributedlock.engine.LockEngine;
+import io.distributedlock.internal.lease.CallOptions;
 import io.distributedlock.spi.LockBackend;
+import io.distributedlock.spi.support.Causes;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.UUID;
@@ -38,6 +44,11 @@ public abstract class SilentConnectionTests {
 
     /** Returns a new backend with its own connections, which it opens to this {@code host:port}. */
     protected abstract LockBackend backend(String address, String namespace) throws Exception;
+
+    /** Whether the client replaces a silent connection before its locks expire. */
+    protected boolean reconnectsWithinALease() {
+        return true;
+    }
 
     /** Closes a resource after the test, before those that were added earlier. */
     protected final <T extends AutoCloseable> T closedAfterwards(T resource) {
@@ -79,12 +90,44 @@ public abstract class SilentConnectionTests {
         await("call with a long wait time").atMost(TIMEOUT).until(call::isDone);
         await("call without a time limit").atMost(TIMEOUT).until(locked::isDone);
         await("election").atMost(TIMEOUT).until(() -> standby.isLeader("billing"));
-        await("renewal")
-                .atMost(TIMEOUT)
-                .until(() -> held.isHeld()
-                        && System.nanoTime() + held.remaining().minusSeconds(1).toNanos() - endWithoutRenewal > 0);
+        if (reconnectsWithinALease()) {
+            await("renewal")
+                    .atMost(TIMEOUT)
+                    .until(() -> held.isHeld()
+                            && System.nanoTime()
+                                            + held.remaining().minusSeconds(1).toNanos()
+                                            - endWithoutRenewal
+                                    > 0);
+        }
         assertThat(call).isCompleted();
         assertThat(locked).isCompleted();
+    }
+
+    /** Several instances, because it is a matter of chance which of its connections each uses next. */
+    @Test
+    void noCallThatWaitsForALiveHolderRunsWithoutItsLock() throws Exception {
+        TcpProxy firewall = closedAfterwards(new TcpProxy(port()));
+        LockEngine holder = engine(connect("127.0.0.1:" + port()));
+        LockRequest report = LockRequest.of("report").waitTime(Duration.ofSeconds(20));
+        Lease held = closedAfterwards(holder.acquireAsync(report).join());
+        List<LockEngine> instances = new ArrayList<>();
+        while (instances.size() < 6) {
+            instances.add(engine(connect(firewall.address())));
+        }
+        List<CompletableFuture<Lease>> calls = instances.stream()
+                .map(engine -> CallOptions.ORDINARY.skippingOutage(true).applyTo(() -> engine.acquireAsync(report)))
+                .toList();
+        await().atMost(TIMEOUT).until(() -> holder.inspect("report").waiters().size() == calls.size());
+
+        firewall.silence();
+
+        await().atMost(TIMEOUT.multipliedBy(2)).until(() -> calls.stream().allMatch(CompletableFuture::isDone));
+        held.ensureHeld();
+        assertThat(calls)
+                .extracting(call -> Causes.unwrap(catchThrowable(call::join)))
+                .allMatch(failure -> failure instanceof LockException)
+                .noneMatch(failure -> failure instanceof LockBackendException store && store.isOutage())
+                .noneMatch(failure -> failure.toString().contains("standby"));
     }
 
     private LockBackend connect(String address) throws Exception {
