@@ -112,6 +112,8 @@ class RedisSimulationTests {
             throw new UnsupportedOperationException("no claim waits");
         };
         return SimulatedRedis.backend(
-                new RedisStore.Connections(scripts, none), DaemonThreads.timer("test-timer"), Environment.SYSTEM);
+                new RedisStore.Connections(scripts, none, new ArrayList<>()),
+                DaemonThreads.timer("test-timer"),
+                Environment.SYSTEM);
     }
 }

@@ -80,10 +80,14 @@ final class RedisStore extends Store implements Server.Observer {
 
     @Override
     AskingBackend connect(Host host) {
-        Commands commands = new Commands(host, server, simulation, () -> admit(host));
+        List<Runnable> onConnect = new ArrayList<>();
+        Commands commands = new Commands(host, server, simulation, () -> {
+            admit(host);
+            onConnect.forEach(Runnable::run);
+        });
         connections.put(host, commands);
         return SimulatedRedis.backend(
-                new Connections(commands, new Subscriptions(host, server, simulation)), host, host);
+                new Connections(commands, new Subscriptions(host, server, simulation), onConnect), host, host);
     }
 
     private void admit(Host host) {
@@ -204,7 +208,8 @@ final class RedisStore extends Store implements Server.Observer {
     }
 
     /** A standalone server without replicas. */
-    record Connections(ScriptExecutor scripts, Subscription.Source subscriptions) implements RedisServers {
+    record Connections(ScriptExecutor scripts, Subscription.Source subscriptions, List<Runnable> connected)
+            implements RedisServers {
 
         @Override
         public CompletableFuture<LockGrant> replicated(LockGrant grant) {
@@ -213,6 +218,11 @@ final class RedisStore extends Store implements Server.Observer {
 
         @Override
         public void onStaleSubscription(Runnable action) {}
+
+        @Override
+        public void onConnect(Runnable action) {
+            connected.add(action);
+        }
 
         @Override
         public CompletableFuture<BackendStatus> check() {

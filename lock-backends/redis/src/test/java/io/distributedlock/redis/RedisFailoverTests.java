@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
+import io.distributedlock.testserver.ContendedLock;
 import io.distributedlock.testserver.RedisServerExtension;
 import io.distributedlock.testserver.TcpProxy;
 import io.lettuce.core.KillArgs;
@@ -77,6 +78,83 @@ class RedisFailoverTests extends AbstractRedisTests {
         } finally {
             server.resume();
         }
+    }
+
+    /** As in a managed Redis, the address follows the promotion with a delay. */
+    @Test
+    @Tag("faults")
+    void contendedLockSurvivesASwitchOfRoles() throws Exception {
+        TcpProxy service = closedAfterTheTest(new TcpProxy(redis.uri.getPort()));
+        Redis next = replica();
+        try (ContendedLock lock =
+                new ContendedLock(() -> redis.backend(RedisURI.create("127.0.0.1", service.port())))) {
+            for (Redis primary : List.of(next, redis, next)) {
+                Redis demoted = primary == next ? redis : next;
+                lock.surviveReadOnlyPhase(
+                        () -> {
+                            primary.commands().replicaofNoOne();
+                            lock.awaitTurnOfEach(); // writes that the new primary never gets
+                            demoted.follow(primary);
+                        },
+                        () -> service.redirectTo(primary.uri.getPort()));
+            }
+        }
+    }
+
+    @Test
+    @Tag("faults")
+    void releaseThatOnlyTheOldPrimaryGotIsRepeated() throws Exception {
+        TcpProxy service = closedAfterTheTest(new TcpProxy(redis.uri.getPort()));
+        Redis next = replica();
+        RedisLockBackend backend = closedAfterTheTest(redis.backend(RedisURI.create("127.0.0.1", service.port())));
+        LockClaim released = claim("released", Duration.ofHours(1), Duration.ZERO);
+        LockClaim kept = claim("kept", Duration.ofHours(1), Duration.ZERO);
+        held(backend::acquire, released);
+        held(backend::acquire, kept);
+        await().until(() -> next.commands().exists(redis.keys.lock("kept")) == 1);
+        next.commands().replicaofNoOne();
+        backend.release(released, Duration.ZERO).join();
+        backend.release(kept, Duration.ofMinutes(5)).join();
+        redis.follow(next);
+        service.redirectTo(next.uri.getPort());
+
+        await().atMost(TIMEOUT)
+                .ignoreExceptions()
+                .until(() -> backend.acquire(claim("released", LONG, Duration.ZERO))
+                        .join()
+                        .isPresent());
+
+        await().until(() -> next.commands().ttl(redis.keys.lock("kept")) < 600);
+        assertThat(backend.acquire(claim("kept", LONG, Duration.ZERO)).join()).isEmpty();
+    }
+
+    @Test
+    @Tag("faults")
+    void instanceThatOnlyWaitsRepeatsItsLostRelease() throws Exception {
+        TcpProxy service = closedAfterTheTest(new TcpProxy(redis.uri.getPort()));
+        Redis next = replica();
+        RedisLockBackend backend = closedAfterTheTest(redis.backend(RedisURI.create("127.0.0.1", service.port())));
+        LockClaim released = claim("released", Duration.ofHours(1), Duration.ZERO);
+        held(backend::acquire, released);
+        held(backend::acquire, claim("a", Duration.ofHours(1), Duration.ZERO));
+        queued(backend::acquire, claim("a", LONG, Duration.ofHours(1)));
+        await().until(() -> next.commands().exists(redis.queue("a")) == 1);
+        next.commands().replicaofNoOne();
+        backend.release(released, Duration.ZERO).join();
+
+        redis.follow(next);
+        service.redirectTo(next.uri.getPort());
+
+        await().atMost(TIMEOUT).until(() -> next.commands().exists(redis.keys.lock("released")) == 0);
+    }
+
+    /** Makes the second server a replica of the first, until the test ends. */
+    private Redis replica() {
+        Redis next = closedAfterTheTest(redis.at(NEXT.uri()));
+        closedAfterTheTest(
+                () -> List.of(redis, next).forEach(each -> each.commands().replicaofNoOne()));
+        next.follow(redis);
+        return next;
     }
 
     private static void awaitWaiters(RedisLockBackend backend, int count) {
