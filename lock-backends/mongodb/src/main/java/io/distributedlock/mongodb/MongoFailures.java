@@ -11,6 +11,7 @@ import com.mongodb.MongoTimeoutException;
 import com.mongodb.connection.ClusterDescription;
 import io.distributedlock.spi.support.Causes;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Classifies the errors of the driver and the server. */
 final class MongoFailures {
@@ -56,6 +57,13 @@ final class MongoFailures {
                 && Causes.contain(
                         failure,
                         cause -> cause instanceof MongoTimeoutException
-                                && String.valueOf(cause.getMessage()).contains("waiting for a connection to server"));
+                                && String.valueOf(cause.getMessage()).contains("waiting for a connection to server")
+                                && !waitedForHandshakes(cause));
+    }
+
+    /** The driver opens two connections at a time ({@code maxConnecting}). If those hang, the server is silent. */
+    private static boolean waitedForHandshakes(Throwable timeout) {
+        return Stream.of(timeout.getStackTrace())
+                .anyMatch(frame -> frame.getClassName().endsWith("$OpenConcurrencyLimiter"));
     }
 }

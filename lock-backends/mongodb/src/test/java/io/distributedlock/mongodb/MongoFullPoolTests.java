@@ -1,6 +1,7 @@
 package io.distributedlock.mongodb;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
@@ -68,6 +69,33 @@ class MongoFullPoolTests {
                 mayEnd.complete(true);
             }
             locks.acquire(LockRequest.of("order")).close();
+        }
+    }
+
+    /** Two queries hang in their handshakes, so the locks wait for a connection although the pool is not full. */
+    @Test
+    void frozenServerIsAnOutageWhileTheApplicationOpensConnections() {
+        LockRequest order = LockRequest.of("order").waitTime(Duration.ZERO);
+        try (MongoClient client = MongoClients.create(mongoDb.url());
+                MongoLockBackend backend = new MongoLockBackend(client, "frozen", "shop", "distributed_lock");
+                LockEngine locks = LockEngine.builder(backend).build()) {
+            backend.check().join();
+            locks.acquire(order).close();
+            mongoDb.pause(0);
+            try {
+                for (int query = 0; query < 10; query++) {
+                    DaemonThreads.start(
+                            "query",
+                            () -> catchThrowable(
+                                    () -> client.getDatabase("shop").runCommand(new Document("ping", 1))));
+                }
+                for (int call = 0; call < 2; call++) {
+                    assertThat(catchThrowableOfType(LockBackendException.class, () -> locks.acquire(order)))
+                            .matches(LockBackendException::isOutage);
+                }
+            } finally {
+                mongoDb.resume(0);
+            }
         }
     }
 }

@@ -15,6 +15,7 @@ import io.distributedlock.LockRequest;
 import io.distributedlock.engine.LockEngine;
 import io.distributedlock.testkit.HistoryChecker;
 import io.distributedlock.testkit.HistoryChecker.Hold;
+import io.distributedlock.testserver.ContendedLock;
 import io.distributedlock.testserver.MongoDbServerExtension;
 import java.time.Duration;
 import java.util.List;
@@ -242,6 +243,14 @@ class MongoReplicaSetTests {
         work.run();
         long length = Math.min(System.nanoTime() - from, remaining);
         history.record(new Hold(lease.name(), lease.fencingToken(), from, from + length));
+    }
+
+    @Test
+    @DisplayName("are passed on again after their primary has become a secondary")
+    void contendedLockSurvivesAShortReadOnlyPhase() throws Exception {
+        try (ContendedLock lock = new ContendedLock(() -> backend(client))) {
+            lock.surviveReadOnlyPhase(this::stepDown, () -> {});
+        }
     }
 
     private void stepDown() {
