@@ -35,7 +35,7 @@ final class PlainTable extends LockTable {
     private final Calendar utc = new GregorianCalendar(TimeZone.getTimeZone(ZoneOffset.UTC));
 
     PlainTable(Connection connection, PlainSql sql, String table) {
-        super(connection, SqlDialect.PLAIN, table, false);
+        super(connection, SqlDialect.PLAIN, table, false, false);
         this.sql = sql;
     }
 

@@ -13,10 +13,13 @@ final class UnconfirmedCommitException extends SQLException {
     /** The SQL standard's "transaction resolution unknown". */
     private static final String STATE = "08007";
 
-    UnconfirmedCommitException(@Nullable SQLException cause) {
+    /** @param mayAwaitStandby whether there is a sign of synchronous replication */
+    UnconfirmedCommitException(@Nullable SQLException cause, boolean mayAwaitStandby) {
         super(
-                "The database did not confirm a commit. If it uses synchronous replication, its standby may be unavailable:"
-                        + " restore the standby, or remove it from the replication settings (synchronous_standby_names in PostgreSQL)",
+                mayAwaitStandby
+                        ? "The database did not confirm a commit. If it uses synchronous replication, its standby may be unavailable:"
+                                + " restore the standby, or remove it from the replication settings (synchronous_standby_names in PostgreSQL)"
+                        : "The database did not reply to a write in time. Check its load, and whether a firewall or proxy drops connections",
                 STATE,
                 cause);
     }

@@ -163,6 +163,7 @@ class BatchComparisonTests {
                         withoutLockingClauses(connection),
                         SqlDialect.of(connection.getMetaData()),
                         TestDatabase.TABLE,
+                        false,
                         false);
 
                 WriteResult result = behind(

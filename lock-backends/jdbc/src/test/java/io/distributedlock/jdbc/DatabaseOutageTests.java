@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.distributedlock.LockBackendException;
 import io.distributedlock.LockRequest;
 import io.distributedlock.engine.LockEngine;
+import io.distributedlock.testserver.ContendedLock;
 import io.distributedlock.testserver.PgBouncer;
 import io.distributedlock.testserver.PostgresServerExtension;
 import java.sql.Connection;
@@ -97,6 +98,13 @@ class DatabaseOutageTests {
             } finally {
                 setReadOnly("off");
             }
+        }
+    }
+
+    @Test
+    void contendedLockSurvivesAShortReadOnlyPhase() throws Exception {
+        try (ContendedLock lock = new ContendedLock(() -> backend(postgres.url()))) {
+            lock.surviveReadOnlyPhase(() -> setReadOnly("on"), () -> setReadOnly("off"));
         }
     }
 

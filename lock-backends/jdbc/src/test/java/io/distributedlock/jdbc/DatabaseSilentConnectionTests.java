@@ -2,6 +2,7 @@ package io.distributedlock.jdbc;
 
 import io.distributedlock.spi.LockBackend;
 import io.distributedlock.testserver.MariaDbServerExtension;
+import io.distributedlock.testserver.MySqlServerExtension;
 import io.distributedlock.testserver.PostgresServerExtension;
 import io.distributedlock.testserver.SilentConnectionTests;
 import java.net.URI;
@@ -47,6 +48,18 @@ class DatabaseSilentConnectionTests {
         @Override
         String url() {
             return postgres.url();
+        }
+    }
+
+    @Nested
+    class OnMySql extends Contract {
+
+        @RegisterExtension
+        static final MySqlServerExtension mySql = MySqlServerExtension.any();
+
+        @Override
+        String url() {
+            return mySql.url();
         }
     }
 

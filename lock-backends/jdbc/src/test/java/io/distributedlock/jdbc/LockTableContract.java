@@ -88,7 +88,7 @@ abstract class LockTableContract {
         for (String type : types) {
             database().execute("create table merging_lock (name " + type + ")");
             try {
-                assertThat(new LockTable(one.connection(), one.dialect(), "merging_lock", false).mergesNames())
+                assertThat(new LockTable(one.connection(), one.dialect(), "merging_lock", false, false).mergesNames())
                         .as(type)
                         .isTrue();
             } finally {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.distributedlock.testserver.ContendedLock;
 import io.distributedlock.testserver.MariaDbServerExtension;
 import io.distributedlock.testserver.MySqlServerExtension;
 import io.distributedlock.testserver.PostgresServerExtension;
@@ -134,6 +135,16 @@ class RefusalTests {
         @AfterEach
         void allowWritesAgain() throws SQLException {
             database().execute("set global read_only = off");
+        }
+
+        @Test
+        void contendedLockSurvivesAShortReadOnlyPhase() throws Exception {
+            TestDatabase user = asUser("contender");
+            database().createTable();
+            database().execute("grant select, insert, update, delete on " + TestDatabase.TABLE + " to contender");
+            try (ContendedLock lock = new ContendedLock(() -> new JdbcLockBackend(user, "test", TestDatabase.TABLE))) {
+                lock.surviveReadOnlyPhase(() -> readOnly("contender"), this::allowWritesAgain);
+            }
         }
 
         @Override
