@@ -17,6 +17,7 @@
         <module>full</module>
         <module>migration</module>
         <module>alone</module>
+        <module>kafka</module>
         <module>differential/applications</module>
         <module>differential</module>
     </modules>
@@ -106,6 +107,8 @@
             <properties>
                 <line>boot3</line>
                 <web-starter>spring-boot-starter-web</web-starter>
+                <kafka-group>org.springframework.kafka</kafka-group>
+                <kafka-starter>spring-kafka</kafka-starter>
                 <redisson.version>3.52.0</redisson.version>
                 <!-- The ShedLock release line that is built for Spring 6. -->
                 <shedlock.version>6.10.0</shedlock.version>
@@ -119,6 +122,8 @@
             <properties>
                 <line>boot4</line>
                 <web-starter>spring-boot-starter-webmvc</web-starter>
+                <kafka-group>org.springframework.boot</kafka-group>
+                <kafka-starter>spring-boot-starter-kafka</kafka-starter>
             </properties>
         </profile>
     </profiles>

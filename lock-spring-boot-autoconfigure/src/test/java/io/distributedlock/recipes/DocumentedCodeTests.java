@@ -30,7 +30,10 @@ class DocumentedCodeTests {
     private static final Pattern JAVA = Pattern.compile("```(?:java|kotlin)\n(.*?)```", Pattern.DOTALL);
 
     private final List<String> code = Stream.of(
-                    "lock-spring-boot-autoconfigure", "lock-spring-boot-test", "verification/smoke/migration")
+                    "lock-spring-boot-autoconfigure",
+                    "lock-spring-boot-test",
+                    "verification/smoke/migration",
+                    "verification/smoke/kafka")
             .map(module -> Path.of("..", module, "src/test"))
             .flatMap(tests -> Stream.concat(files(tests, ".java"), files(tests, ".kt")))
             .map(DocumentedCodeTests::read)
