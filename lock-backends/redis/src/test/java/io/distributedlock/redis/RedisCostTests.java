@@ -105,7 +105,7 @@ class RedisCostTests extends AbstractRedisTests {
         RedisCommandCounts cost = redis.counts().since(before);
         assertThat(waiting.get(waiters - 1).join()).isPresent();
         assertThat(cost.scripts()).isLessThanOrEqualTo(3L * waiters + 2);
-        assertThat(cost.nested())
+        assertThat(nestedWithoutPings(cost))
                 .isLessThanOrEqualTo((long) waiters * (NESTED_PER_HAND_OFF + NESTED_PER_POLL) + NESTED_PER_PAIR);
     }
 
@@ -151,7 +151,8 @@ class RedisCostTests extends AbstractRedisTests {
 
         RedisCommandCounts cost = redis.counts().since(before);
         assertThat(cost.scripts()).isLessThanOrEqualTo(500);
-        assertThat(cost.nested()).isLessThanOrEqualTo(100 * (NESTED_PER_HAND_OFF + NESTED_PER_POLL + NESTED_PER_PAIR));
+        assertThat(nestedWithoutPings(cost))
+                .isLessThanOrEqualTo(100 * (NESTED_PER_HAND_OFF + NESTED_PER_POLL + NESTED_PER_PAIR));
     }
 
     @Test
@@ -268,5 +269,10 @@ class RedisCostTests extends AbstractRedisTests {
         LockClaim claim = claim(name, LONG, LONG);
         held(backend::acquire, claim);
         assertThat(backend.release(claim, Duration.ZERO).join()).isTrue();
+    }
+
+    /** A write goes with each ping. Each of the two backends may be between those when the commands are counted. */
+    private static long nestedWithoutPings(RedisCommandCounts cost) {
+        return cost.nested() - cost.pings() - 2;
     }
 }
