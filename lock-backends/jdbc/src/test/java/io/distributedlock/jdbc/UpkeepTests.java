@@ -165,7 +165,9 @@ class UpkeepTests {
                 client.check();
                 database().execute("set global rpl_semi_sync_source_enabled = 1");
                 try {
-                    for (String name : List.of("a", "c", "e")) {
+                    // Only the next connection shows that the session still waits, and was not cut off.
+                    assertThatThrownBy(() -> client.tryAcquire("a")).hasMessageContaining("did not reply to a write");
+                    for (String name : List.of("c", "e")) {
                         assertThatThrownBy(() -> client.tryAcquire(name))
                                 .hasMessageContaining("synchronous replication");
                     }
