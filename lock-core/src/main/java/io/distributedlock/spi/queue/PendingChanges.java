@@ -153,12 +153,16 @@ final class PendingChanges {
                 .allMatch(backend.supportsBatches() ? PendingStep::canRepeat : PendingStep::isIdempotent);
     }
 
+    private boolean canRenewWithOthers(Entry entry) {
+        return backend.supportsBatches() ? canShareAWrite(entry) : canJoin(entry);
+    }
+
     private void takeRenewals(List<QueueChange> taken) {
         List<String> names = renewals.element();
         List<List<String>> alone = new ArrayList<>();
         for (String name : names) {
             Entry entry = entries.get(name);
-            if (entry != null && (names.size() == 1 || canShareAWrite(entry))) {
+            if (entry != null && (names.size() == 1 || canRenewWithOthers(entry))) {
                 take(entry, taken);
             } else if (entry != null) {
                 alone.add(List.of(name));
