@@ -22,6 +22,19 @@ enum DatabaseState {
     private static final String POOLER = "08P01";
 
     private static final List<Row> TABLE = List.of(
+            // Oracle: the listener does not know the SID, service or instance, which is also so during a restart.
+            new Row(FAILING_OVER, oracle(12505, 12514, 12521)),
+            // An unknown alias, no service name, an invalid URL, too many sessions.
+            new Row(REJECTING, oracle(12154, 12504, 17067, 12516, 12519, 12520)),
+            // The instance is starting or stopping, the database is not open, or the listener blocks connections.
+            new Row(UNAVAILABLE, oracle(1033, 1034, 1089, 1090, 1109, 12527, 12528)),
+            // SQL Server: the database cannot be opened, or is a secondary replica.
+            new Row(FAILING_OVER, sqlServer(4060, 976, 978)),
+            // Recovery, a change of roles, no quorum, a shutdown, an upgrade, and the failovers of Azure SQL.
+            new Row(UNAVAILABLE, sqlServer(921, 922, 983, 988, 6005, 18401, 40197, 40613)),
+            // Db2: a standby, which it reports as a rejected connection, and an instance that is stopped or stopping.
+            new Row(FAILING_OVER, code(-1773, -1776)),
+            new Row(UNAVAILABLE, code(-1032, -1224)),
             // Credentials, rejected connections, too many connections, a missing or dropped database.
             new Row(REJECTING, state("28", "08004", "53300", "3D000", "57P04")),
             // The same in MySQL and MariaDB, a blocked host or account, an expired password, a packet that is too
@@ -71,6 +84,14 @@ enum DatabaseState {
     private static Predicate<SQLException> code(Integer... codes) {
         Set<Integer> all = Set.of(codes);
         return e -> all.contains(e.getErrorCode());
+    }
+
+    private static Predicate<SQLException> oracle(int... codes) {
+        return e -> SqlFailures.isOracle(e, codes);
+    }
+
+    private static Predicate<SQLException> sqlServer(int... codes) {
+        return e -> SqlFailures.isSqlServer(e, codes);
     }
 
     private static Predicate<SQLException> text(String... parts) {

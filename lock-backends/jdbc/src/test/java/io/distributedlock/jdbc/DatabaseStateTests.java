@@ -63,6 +63,51 @@ class DatabaseStateTests {
             HY000 | 4151 | Access denied, this account is locked                    | REJECTING
             HY000 | 1205 | Lock wait timeout exceeded                               | REJECTING
             08001 |    0 | Public Key Retrieval is not allowed                      | REJECTING
+            # Oracle
+            08006 | 12505 | ORA-12505: SID is not registered                        | FAILING_OVER
+            08006 | 12514 | ORA-12514: Service shpo is not registered               | FAILING_OVER
+            08006 | 12521 | ORA-12521: Instance is not registered                   | FAILING_OVER
+            72000 | 16000 | ORA-16000: database open for read-only access           | FAILING_OVER
+            08006 | 12154 | ORA-12154: Cannot find alias                            | REJECTING
+            08006 | 12504 | ORA-12504: the listener was not given the SERVICE_NAME  | REJECTING
+            08006 | 17067 | ORA-17067: Invalid Oracle URL specified                 | REJECTING
+            08006 | 12516 | ORA-12516: no protocol handler is ready                 | REJECTING
+            08006 | 12519 | ORA-12519: no appropriate service handler found         | REJECTING
+            08006 | 12520 | ORA-12520: no handler for this type of server           | REJECTING
+            72000 |  1017 | ORA-01017: invalid credential                           | REJECTING
+            42000 |   922 | ORA-00922: missing or invalid option                    | REJECTING
+            72000 |  1033 | ORA-01033: initialization or shutdown in progress       | UNAVAILABLE
+            72000 |  1034 | ORA-01034: instance is not available                    | UNAVAILABLE
+            72000 |  1089 | ORA-01089: immediate shutdown in progress               | UNAVAILABLE
+            72000 |  1090 | ORA-01090: shutdown in progress                         | UNAVAILABLE
+            64000 |  1109 | ORA-01109: database not open                            | UNAVAILABLE
+            66000 | 12527 | ORA-12527: all instances are restricted or blocking     | UNAVAILABLE
+            66000 | 12528 | ORA-12528: all instances are blocking new connections   | UNAVAILABLE
+            08006 | 12541 | ORA-12541: No listener                                  | UNAVAILABLE
+            # SQL Server
+            S0001 |  4060 | Cannot open database requested by the login             | FAILING_OVER
+            S0001 |   976 | The database is not accessible for queries              | FAILING_OVER
+            S0001 |   978 | The database accepts only read-only connections         | FAILING_OVER
+            S0001 |  3906 | The database is read-only                               | FAILING_OVER
+            S0001 |   921 | The database has not been recovered yet                 | UNAVAILABLE
+            S0001 |   922 | The database is being recovered                         | UNAVAILABLE
+            S0001 |   983 | The replica is not in the PRIMARY or SECONDARY role     | UNAVAILABLE
+            S0001 |   988 | The database lacks a quorum of nodes                    | UNAVAILABLE
+            S0001 |  6005 | SHUTDOWN is in progress                                 | UNAVAILABLE
+            S0001 | 18401 | Server is in script upgrade mode                        | UNAVAILABLE
+            S0001 | 40197 | The service has encountered an error                    | UNAVAILABLE
+            S0001 | 40613 | The database is not currently available                 | UNAVAILABLE
+            S0001 | 18456 | Login failed                                            | REJECTING
+            S0001 | 40501 | The service is currently busy                           | REJECTING
+            S0001 | 12528 | An error with the number of one of Oracle               | REJECTING
+            # Db2
+            08004 | -1776 | The command cannot be issued on an HADR standby         | FAILING_OVER
+            08004 | -1773 | Not supported on a read-enabled HADR standby            | FAILING_OVER
+            57019 | -1032 | No start database manager command was issued            | UNAVAILABLE
+            55032 | -1224 | The database manager accepts no new requests            | UNAVAILABLE
+            08001 | -4499 | Error opening socket                                    | UNAVAILABLE
+            08004 | -4499 | The database was not found                              | REJECTING
+            28000 | -4214 | User ID or password invalid                             | REJECTING
             # H2
             90067 | 90067 | Connection is broken                                    | UNAVAILABLE
             90097 | 90097 | The database is read only                               | FAILING_OVER
@@ -98,5 +143,27 @@ class DatabaseStateTests {
         assertThat(DatabaseState.FAILING_OVER.isOutage(true)).isTrue();
         assertThat(DatabaseState.REJECTING.isOutage(true)).isFalse();
         assertThat(DatabaseState.UNAVAILABLE.isOutage(false)).isTrue();
+    }
+
+    @Test
+    void deadlocksAreRetriedButALockTimeoutWithTheSameCodeIsNot() {
+        assertThat(SqlFailures.isRolledBack(new SQLServerException("40001", 1205)))
+                .isTrue();
+        assertThat(SqlFailures.isRolledBack(new SQLException("ORA-00060: deadlock detected", "61000", 60)))
+                .isTrue();
+        assertThat(SqlFailures.isRolledBack(new SQLException("ORA-08177: can't serialize access", "72000", 8177)))
+                .isTrue();
+        assertThat(SqlFailures.isRolledBack(new SQLException("Lock wait timeout exceeded", "40001", 1205)))
+                .isFalse();
+    }
+
+    /** Has the name of the driver's class. */
+    private static final class SQLServerException extends SQLException {
+
+        private static final long serialVersionUID = 1L;
+
+        SQLServerException(String state, int code) {
+            super("The transaction was chosen as the deadlock victim", state, code);
+        }
     }
 }
