@@ -108,6 +108,7 @@ class SuspiciousValueCheckTests {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "lock.jdbc.dialect=select clock_timestamp() at time zone 'utc'",
                 "lock.namespace=shop",
                 "lock.namespace=my shop",
                 "lock.namespace=O'Neill",

@@ -40,6 +40,9 @@ public final class SuspiciousValueCheck {
     /** Properties whose values may contain passwords. */
     private static final Pattern URLS = Pattern.compile("lock\\..*\\.(urls?|endpoints)");
 
+    /** May be a query, which may end with a quote. Other values fail the startup. */
+    private static final String DIALECT = "lock.jdbc.dialect";
+
     private final Binder binder;
     private final List<String> findings = new ArrayList<>();
 
@@ -62,7 +65,7 @@ public final class SuspiciousValueCheck {
         if (type == List.class) {
             binder.bind(key, Bindable.listOf(String.class))
                     .ifBound(values -> values.forEach(value -> check(key, value)));
-        } else if (type == String.class && !key.endsWith(".password")) {
+        } else if (type == String.class && !key.endsWith(".password") && !key.equals(DIALECT)) {
             check(key);
         }
     }
