@@ -25,6 +25,12 @@ final class PlainCheck {
     /** The coarsest clock that is accepted. */
     private static final Duration RESOLUTION = Duration.ofMillis(50);
 
+    /**
+     * More than a {@code varchar} holds in any of the named databases, and than their drivers bind as one. The largest
+     * record would not arrive in time on a slow link.
+     */
+    private static final int LONG_RECORD = 40_000;
+
     private record ZoneStatements(String change, String reset) {}
 
     /** Those of standard SQL, Firebird 4, Oracle and MySQL. The sessions of other databases have no zone. */
@@ -35,14 +41,16 @@ final class PlainCheck {
             new ZoneStatements("set time_zone = '+09:00'", "set time_zone = default"));
 
     private final PlainTable table;
+    private final String row;
     private final String fixClock;
     private final String fixTable;
 
-    PlainCheck(PlainTable table) {
+    PlainCheck(PlainTable table, String row) {
+        this.row = row;
         this.table = table;
         this.fixClock = "Set lock.jdbc.dialect to a query that returns the current time in UTC";
         this.fixTable =
-                "Create table '%s' with %s, which is on the classpath, or set lock.jdbc.initialize-schema=always"
+                "Create table '%s' with %s, which is on the classpath, or set lock.jdbc.initialize-schema=always. The user needs select, insert, update and delete"
                         .formatted(table.name(), table.script());
     }
 
@@ -51,10 +59,7 @@ final class PlainCheck {
      * @throws SQLException if the connection broke, or the database is slow or read-only
      */
     void run() throws SQLException {
-        require(
-                "its table cannot be read",
-                fixTable + ". The user needs select, insert, update and delete",
-                () -> table.read(ROW).version() == 0);
+        require("its table cannot be read", fixTable, () -> table.read(ROW).version() == 0);
         checkClock("");
         require(
                 "the clock of '%s' does not advance every %d ms"
@@ -71,7 +76,18 @@ final class PlainCheck {
                 break;
             }
         }
-        checkWrites(ROW + Environment.SYSTEM.newId());
+        delete(); // first, because nothing else could remove the row
+        try {
+            checkWrites();
+        } catch (SQLException | RuntimeException e) {
+            try {
+                table.delete(row);
+            } catch (SQLException | RuntimeException leftForTheNextAttempt) {
+                e.addSuppressed(leftForTheNextAttempt);
+            }
+            throw e;
+        }
+        delete();
     }
 
     private void checkClock(String where) throws SQLException {
@@ -104,33 +120,36 @@ final class PlainCheck {
         return false;
     }
 
-    private void checkWrites(String row) throws SQLException {
+    private void delete() throws SQLException {
+        require("a row cannot be deleted", fixTable, () -> {
+            table.delete(row);
+            return true;
+        });
+    }
+
+    private void checkWrites() throws SQLException {
         long version = Long.MAX_VALUE - 1; // fails with a column that rounds
-        String largest = "0 1\n".repeat(table.sql().maxRecord() / 4 - 1) + "end ";
+        String record = "0 1\n".repeat(Math.min(LONG_RECORD, table.sql().maxRecord()) / 4 - 1) + "end ";
         require(
                 "a row cannot be inserted",
                 fixTable,
-                () -> write(row, 0, version, "").isPresent());
-        try {
-            require(
-                    "a duplicate key is not recognised",
-                    fixTable,
-                    () -> write(row, 0, 1, "").isEmpty());
-            require(
-                    "an update with a stale version changes a row",
-                    fixTable,
-                    () -> write(row, version - 1, 1, "").isEmpty());
-            require("a record of %d characters does not come back whole".formatted(largest.length()), fixTable, () -> {
-                OptionalLong written = write(row, version, 2, largest);
-                Stored stored = table.read(row);
-                return stored.queue().equals(largest) && written.equals(OptionalLong.of(stored.written()));
-            });
-        } finally {
-            table.delete(row);
-        }
+                () -> write(0, version, "").isPresent());
+        require(
+                "a duplicate key is not recognised",
+                fixTable,
+                () -> write(0, 1, "").isEmpty());
+        require(
+                "an update fails, or changes a row with another version",
+                fixTable,
+                () -> write(version - 1, 1, "").isEmpty());
+        require("a record of %d characters does not come back whole".formatted(record.length()), fixTable, () -> {
+            OptionalLong written = write(version, 2, record);
+            Stored stored = table.read(row);
+            return stored.queue().equals(record) && written.equals(OptionalLong.of(stored.written()));
+        });
     }
 
-    private OptionalLong write(String row, long expected, long version, String queue) throws SQLException {
+    private OptionalLong write(long expected, long version, String queue) throws SQLException {
         return table.write("", new Write(row, expected, version, queue));
     }
 
@@ -150,7 +169,7 @@ final class PlainCheck {
             }
         } catch (SQLException e) {
             if (e instanceof SQLTimeoutException
-                    || SqlFailures.isReadOnly(e)
+                    || DatabaseState.of(e) != DatabaseState.REJECTING
                     || SqlFailures.isRolledBack(e)
                     || !table.connection().isValid(1)) {
                 throw e;

@@ -115,7 +115,7 @@ final class PlainTable extends LockTable {
                         "update %1$s set lock_version = ?, written = ?, claims = ? where id = ? and lock_version = ?",
                         write.version(), now, write.queue(), PlainSql.keyOf(row), write.expected());
         try {
-            return commit(statement, statement::executeUpdate) == 1 ? OptionalLong.of(now) : OptionalLong.empty();
+            return change(statement) == 1 ? OptionalLong.of(now) : OptionalLong.empty();
         } catch (SQLException e) {
             if (SqlFailures.isDuplicate(e)) {
                 return OptionalLong.empty();
@@ -129,38 +129,51 @@ final class PlainTable extends LockTable {
         PreparedStatement update = bound(
                 "update %1$s set lock_version = ? where id = ? and lock_version = ?",
                 ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE), PlainSql.keyOf(row), stored.version());
-        return commit(update, update::executeUpdate) > 0;
+        return change(update) > 0;
     }
 
     @Override
     void delete(String row) throws SQLException {
-        bound("delete from %1$s where id = ?", PlainSql.keyOf(row)).executeUpdate();
+        PlainSql.counted(
+                bound("delete from %1$s where id = ?", PlainSql.keyOf(row)).executeUpdate());
     }
 
+    /**
+     * Reads the old rows in any order, because Oracle may sort the keys differently than it compares them. So each
+     * batch meets the rows that the previous one has kept, and reads that many more.
+     *
+     * @param after how many rows the previous batch has kept
+     */
     @Override
     Optional<String> deleteFree(Duration unusedFor, String after) throws SQLException {
         long now = now();
+        int limit = TableCleanup.BATCH + (after.isEmpty() ? 0 : 2 * Integer.parseInt(after));
         PreparedStatement find = bound(
-                "select lock_version, claims, written, id, lock_name from %1$s where id > ? and written < ? order by id",
-                after.isEmpty() ? "0" : after, now - unusedFor.toNanos() / 1000);
-        find.setMaxRows(TableCleanup.BATCH);
+                "select lock_version, claims, written, id, lock_name from %1$s where written < ?",
+                now - unusedFor.toNanos() / 1000);
+        find.setMaxRows(limit);
         Map<String, Long> free = new HashMap<>();
-        String last = after;
         int count = 0;
         try (ResultSet rows = find.executeQuery()) {
             for (; rows.next(); count++) {
                 Stored stored = stored(rows, now);
-                last = rows.getString(4);
+                String id = rows.getString(4);
                 if (rows.getString(5).startsWith(PlainCheck.ROW) || stored.isFree()) {
-                    free.put(last, stored.version());
+                    free.put(id, stored.version());
                 }
             }
         }
+        int kept = count;
         for (Map.Entry<String, Long> row : free.entrySet()) {
-            bound("delete from %1$s where id = ? and lock_version = ?", row.getKey(), row.getValue())
-                    .executeUpdate();
+            kept -= PlainSql.counted(
+                    bound("delete from %1$s where id = ? and lock_version = ?", row.getKey(), row.getValue())
+                            .executeUpdate());
         }
-        return count < TableCleanup.BATCH ? Optional.empty() : Optional.of(last);
+        return count < limit ? Optional.empty() : Optional.of(Integer.toString(kept));
+    }
+
+    private int change(PreparedStatement statement) throws SQLException {
+        return PlainSql.counted(commit(statement, statement::executeUpdate));
     }
 
     /** No portable query tells. */

@@ -1,5 +1,6 @@
 package io.distributedlock.jdbc;
 
+import io.distributedlock.internal.Environment;
 import io.distributedlock.spi.support.PlainSql;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
@@ -11,6 +12,10 @@ import org.jspecify.annotations.Nullable;
 final class PlainTables {
 
     private final @Nullable PlainSql chosen;
+
+    /** The same for each attempt, so that failing checks leave at most one row. */
+    private final String checkedRow = PlainCheck.ROW + Environment.SYSTEM.newId();
+
     private boolean isChecked;
 
     /** @param dialect the value of {@code lock.jdbc.dialect} */
@@ -19,31 +24,29 @@ final class PlainTables {
     }
 
     /**
-     * @return empty for a database with its own dialect. H2 always has that, so that an application's tests can keep
-     *     its settings
+     * @return empty for a database with its own dialect
      * @throws IllegalStateException if the database is not supported, or fails the check
      */
     Optional<LockTable> open(Connection connection, String name) throws SQLException {
         DatabaseMetaData database = connection.getMetaData();
-        SqlDialect own = SqlDialect.of(database);
-        if (own == SqlDialect.H2 || (own != SqlDialect.PLAIN && chosen == null)) {
+        Optional<PlainSql> sql = PlainSql.forLocks(connection, name, chosen);
+        if (sql.isEmpty()) {
+            if (PlainSql.ownDialect(database).isEmpty()) {
+                throw new IllegalStateException(PlainSql.unsupported(database.getDatabaseProductName()));
+            }
             return Optional.empty();
         }
-        String product = database.getDatabaseProductName();
-        PlainSql sql = Optional.ofNullable(chosen)
-                .or(() -> PlainSql.detect(product))
-                .orElseThrow(() -> new IllegalStateException(PlainSql.unsupported(product)));
         if (database.supportsTransactionIsolationLevel(Connection.TRANSACTION_READ_COMMITTED)) {
             connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
         }
-        PlainTable table = new PlainTable(connection, sql, name);
+        PlainTable table = new PlainTable(connection, sql.get(), name);
         checkOnce(table);
         return Optional.of(table);
     }
 
     private synchronized void checkOnce(PlainTable table) throws SQLException {
         if (!isChecked) {
-            new PlainCheck(table).run();
+            new PlainCheck(table, checkedRow).run();
             isChecked = true;
         }
     }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.distributedlock.HolderInfo;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.testserver.EmbeddedDatabase;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,5 +39,26 @@ class PlainUpkeepTests {
                     .isZero();
             assertThat(backend.inspect("held").join().holders()).hasSize(1);
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void cleanupGetsPastMoreThanABatchOfRowsThatStay(EmbeddedDatabase engine) throws Exception {
+        PlainDatabase database = PlainDatabase.on(engine);
+        int rows = TableCleanup.BATCH + 1;
+        try (Connection connection = database.source().getConnection();
+                PreparedStatement insert = connection.prepareStatement(
+                        "insert into " + PlainDatabase.TABLE + " values (?, 'test:a', 1, 1, ?)");
+                JdbcLockBackend backend = database.backend(database.source(), "test")) {
+            for (int i = 0; i < 3 * rows; i++) {
+                insert.setString(1, "%064d".formatted(i));
+                insert.setString(2, i < rows ? "a later format" : "1");
+                insert.executeUpdate();
+            }
+
+            backend.deleteUnused();
+        }
+
+        assertThat(database.source().count(PlainDatabase.TABLE)).isEqualTo(rows);
     }
 }

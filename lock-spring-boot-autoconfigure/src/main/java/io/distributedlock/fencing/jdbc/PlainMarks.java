@@ -6,8 +6,14 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DataIntegrityViolationException;
+import org.springframework.jdbc.BadSqlGrammarException;
+import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
@@ -20,6 +26,32 @@ record PlainMarks(JdbcTemplate jdbc, String table) {
 
     /** SQLite reports no SQL states. */
     private static final int SQLITE_CONSTRAINT = 19;
+
+    /** SQLite's codes for a file or table that another transaction is writing. */
+    private static final Set<Integer> SQLITE_BUSY = Set.of(5, 6);
+
+    /** Translates the errors that Spring does not categorize, because their states are not those of standard SQL. */
+    static @Nullable DataAccessException translate(String task, @Nullable String sql, SQLException e) {
+        String state = String.valueOf(e.getSQLState());
+        boolean isSqlServer = state.startsWith("S0");
+        if (isSqlServer && e.getErrorCode() == 208) { // invalid object name
+            return new BadSqlGrammarException(task, String.valueOf(sql), e);
+        }
+        // An update conflict under snapshot isolation, in SQL Server and in Oracle.
+        boolean isConflict = (isSqlServer && e.getErrorCode() == 3960)
+                || (e.getErrorCode() == 8177 && String.valueOf(e.getMessage()).contains("ORA-"));
+        return isConflict
+                ? new CannotAcquireLockException("%s; SQL [%s]; %s".formatted(task, sql, e.getMessage()), e)
+                : null;
+    }
+
+    /** Whether the error says nothing about the table: the connection has broken, or another transaction is writing. */
+    boolean isTemporary(UncategorizedSQLException e) {
+        SQLException cause = e.getSQLException();
+        return (cause != null && cause.getSQLState() == null && SQLITE_BUSY.contains(cause.getErrorCode()))
+                || !Boolean.TRUE.equals(
+                        jdbc.execute((ConnectionCallback<Boolean>) connection -> connection.isValid(1)));
+    }
 
     /** @return false if the mark is higher already */
     boolean raise(String resource, FencingToken token) {
@@ -37,7 +69,7 @@ record PlainMarks(JdbcTemplate jdbc, String table) {
     private boolean update(String resource, FencingToken token) {
         String holder = PlainSql.keyOf(token.holder());
         long value = token.value();
-        return jdbc.update(
+        return change(
                         "update %s set token = ?, holder = ?, touched = ? where id = ? and (token < ? or (token = ? and holder = ?))"
                                 .formatted(table),
                         value,
@@ -52,7 +84,7 @@ record PlainMarks(JdbcTemplate jdbc, String table) {
 
     private boolean insert(String resource, FencingToken token) {
         try {
-            return jdbc.update(
+            return change(
                             "insert into %s (%s) values (?, ?, ?, ?, ?)".formatted(table, COLUMNS),
                             PlainSql.keyOf(resource),
                             PlainSql.readable(resource),
@@ -70,6 +102,10 @@ record PlainMarks(JdbcTemplate jdbc, String table) {
             }
             throw e;
         }
+    }
+
+    private int change(String sql, Object... values) {
+        return PlainSql.counted(jdbc.update(sql, values));
     }
 
     List<String> untouchedSince(Instant time, int limit) {

@@ -5,9 +5,10 @@ import io.distributedlock.internal.diagnostics.InvalidLockConfigurationException
 import io.distributedlock.spi.support.DaemonThreads;
 import io.distributedlock.spi.support.PlainSql;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -20,10 +21,6 @@ public final class DialectCheck {
 
     private DialectCheck() {}
 
-    static boolean hasOwnDialect(String product) {
-        return Set.of("PostgreSQL", "MariaDB", "MySQL", "H2").contains(product);
-    }
-
     /** Connects only if the URL does not show a supported database. */
     public static void verify(LockDatabase database) {
         if (database.address()
@@ -31,20 +28,26 @@ public final class DialectCheck {
                 .isPresent()) {
             return;
         }
-        CompletableFuture<String> answer = new CompletableFuture<>();
+        CompletableFuture<Optional<String>> answer = new CompletableFuture<>();
         DaemonThreads.start("lock-jdbc-connect", () -> {
             try (Connection connection = database.connections().getConnection()) {
-                answer.complete(connection.getMetaData().getDatabaseProductName());
+                answer.complete(unsupportedProduct(connection.getMetaData()));
             } catch (SQLException | RuntimeException e) {
                 answer.completeExceptionally(e);
             }
         });
         if (Blocking.awaitUninterruptibly(answer, TIMEOUT) && !answer.isCompletedExceptionally()) {
-            String product = Blocking.join(answer);
-            if (!hasOwnDialect(product) && PlainSql.detect(product).isEmpty()) {
+            Blocking.join(answer).ifPresent(product -> {
                 throw new InvalidLockConfigurationException(
                         PlainSql.unsupported(product), "Set lock.jdbc.dialect, or choose another lock.backend");
-            }
+            });
         }
+    }
+
+    private static Optional<String> unsupportedProduct(DatabaseMetaData database) throws SQLException {
+        return PlainSql.ownDialect(database).isPresent()
+                        || PlainSql.forMarks(database, null).isPresent()
+                ? Optional.empty()
+                : Optional.of(database.getDatabaseProductName());
     }
 }

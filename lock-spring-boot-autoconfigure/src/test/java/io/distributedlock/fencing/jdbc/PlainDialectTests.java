@@ -69,7 +69,7 @@ class PlainDialectTests {
                         "lock.fencing.jdbc.initialize-schema=always");
     }
 
-    private static ApplicationContextRunner application(DataSource database) {
+    static ApplicationContextRunner application(DataSource database) {
         return application()
                 .withBean(DataSource.class, () -> database)
                 .withBean(JdbcTemplate.class, () -> new JdbcTemplate(database))
