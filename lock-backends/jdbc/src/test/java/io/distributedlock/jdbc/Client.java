@@ -21,7 +21,7 @@ record Client(JdbcLockBackend backend) implements AutoCloseable {
     }
 
     static Client of(TestDatabase database, String namespace) {
-        return new Client(new JdbcLockBackend(database, namespace, TestDatabase.TABLE));
+        return new Client(database.backend(database, namespace));
     }
 
     /** A claim that waits for a minute. */

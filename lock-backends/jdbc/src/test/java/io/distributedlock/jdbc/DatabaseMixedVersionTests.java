@@ -79,4 +79,21 @@ class DatabaseMixedVersionTests {
             return new TestDatabase(h2.url("mixed"));
         }
     }
+
+    @Nested
+    class WithThePlainDialect extends Contract {
+
+        @RegisterExtension
+        static final PostgresServerExtension postgres = PostgresServerExtension.any();
+
+        @Override
+        TestDatabase database() {
+            return TestDatabase.plainOnPostgres(postgres.url());
+        }
+
+        @Override
+        public String[] store() {
+            return new String[] {postgres.url(), PlainDatabase.POSTGRES_CLOCK};
+        }
+    }
 }

@@ -18,13 +18,17 @@ class DatabaseSilentConnectionTests {
 
         abstract String url();
 
+        TestDatabase at(String url) {
+            return new TestDatabase(url);
+        }
+
         private URI server() {
             return URI.create(url().substring("jdbc:".length()));
         }
 
         @BeforeEach
         void createTable() {
-            new TestDatabase(url()).createTable();
+            at(url()).createTable();
         }
 
         @Override
@@ -34,8 +38,8 @@ class DatabaseSilentConnectionTests {
 
         @Override
         protected LockBackend backend(String address, String namespace) {
-            TestDatabase database = new TestDatabase(url().replace(server().getAuthority(), address));
-            return new JdbcLockBackend(database, namespace, TestDatabase.TABLE);
+            TestDatabase database = at(url().replace(server().getAuthority(), address));
+            return database.backend(database, namespace);
         }
     }
 
@@ -72,6 +76,15 @@ class DatabaseSilentConnectionTests {
         @Override
         String url() {
             return mariaDb.url();
+        }
+    }
+
+    @Nested
+    class WithThePlainDialect extends OnPostgres {
+
+        @Override
+        TestDatabase at(String url) {
+            return TestDatabase.plainOnPostgres(url);
         }
     }
 }

@@ -1,13 +1,16 @@
 package io.distributedlock.jdbc;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.distributedlock.LockInfo;
 import io.distributedlock.spi.queue.QueueBackend.Stored;
 import io.distributedlock.spi.queue.QueueBackend.Write;
 import io.distributedlock.spi.queue.WriteResult;
 import io.distributedlock.spi.queue.WriteResult.Status;
+import java.net.URLEncoder;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -45,9 +48,9 @@ abstract class LockTableContract {
     @BeforeEach
     void connect() throws SQLException {
         database().createTable();
-        database().execute("delete from distributed_lock");
-        one = LockTables.open(replies.of(database()));
-        two = LockTables.open(database());
+        database().execute("delete from " + database().table());
+        one = LockTables.open(database(), replies.of(database()));
+        two = LockTables.open(database(), database());
     }
 
     @AfterEach
@@ -67,7 +70,9 @@ abstract class LockTableContract {
     }
 
     void age(Duration time) throws SQLException {
-        database().execute("update distributed_lock set written = written - " + time.toNanos() / 1_000);
+        database()
+                .execute("update %s set written = written - %d"
+                        .formatted(database().table(), time.toNanos() / 1_000));
     }
 
     @Test
@@ -79,6 +84,7 @@ abstract class LockTableContract {
 
     @Test
     void columnThatMergesNamesIsDetected() throws SQLException {
+        assumeTrue(database().plain() == null, "the plain dialect's keys are hashes");
         List<String> types = switch (one.dialect()) {
             case H2, PLAIN -> List.of("varchar_ignorecase(700)");
             case POSTGRESQL -> List.of("char(700)");
@@ -165,13 +171,20 @@ abstract class LockTableContract {
                 .map(name -> new Write(name, 0, 1 + names.indexOf(name), ""))
                 .toList());
         batch.write(names.stream()
-                .map(name -> new Write(name, 1 + names.indexOf(name), 100 + names.indexOf(name), name))
+                .map(name -> new Write(name, 1 + names.indexOf(name), 100 + names.indexOf(name), textOf(name)))
                 .toList());
 
-        assertThat(batch.read(names)).extracting(Stored::queue).isEqualTo(names);
+        assertThat(batch.read(names))
+                .extracting(Stored::queue)
+                .isEqualTo(names.stream().map(this::textOf).toList());
         for (String name : names) {
-            assertThat(two.read(name).queue()).isEqualTo(name);
+            assertThat(two.read(name).queue()).isEqualTo(textOf(name));
         }
+    }
+
+    /** Records are ASCII, which is all that a plain table has to hold. */
+    private String textOf(String name) {
+        return database().plain() == null ? name : URLEncoder.encode(name, UTF_8);
     }
 
     @Test
@@ -261,7 +274,7 @@ abstract class LockTableContract {
     @ParameterizedTest(name = "after an earlier note: {0}")
     @ValueSource(booleans = {false, true})
     void laterHolderWinsARaceForTheNote(boolean exists) throws Exception {
-        try (Client earlier = new Client(new JdbcLockBackend(replies.of(database()), "test", TestDatabase.TABLE));
+        try (Client earlier = intercepted();
                 Client later = Client.of(database())) {
             if (exists) {
                 leaveNote(later, 1, "first");
@@ -279,12 +292,12 @@ abstract class LockTableContract {
     @ParameterizedTest(name = "and a later holder creates it again: {0}")
     @ValueSource(booleans = {false, true})
     void noteIsReadAgainIfTheCleanupDeletesItsRow(boolean recreated) throws Exception {
-        try (Client earlier = new Client(new JdbcLockBackend(replies.of(database()), "test", TestDatabase.TABLE));
+        try (Client earlier = intercepted();
                 Client later = Client.of(database())) {
             leaveNote(later, 1, "");
             age(HOUR.multipliedBy(2));
             replies.beforeNext(() -> {
-                new TableCleanup(two).deleteFree(HOUR, "");
+                two.deleteFree(HOUR, "");
                 assertThat(rows()).isZero();
                 if (recreated) {
                     try (Client restarted = Client.of(database())) {
@@ -297,6 +310,13 @@ abstract class LockTableContract {
 
             assertThat(note(later)).contains(recreated ? "later" : "earlier");
         }
+    }
+
+    /** The check is over, so that the next reply belongs to the test's own request. */
+    private Client intercepted() throws Exception {
+        Client client = new Client(database().backend(replies.of(database()), "test"));
+        client.backend().check().get(1, TimeUnit.MINUTES);
+        return client;
     }
 
     private static Optional<String> note(Client client) throws Exception {
@@ -313,7 +333,7 @@ abstract class LockTableContract {
         age(HOUR.multipliedBy(2));
         replies.beforeNext(() -> two.write(PREFIX, new Write("a", 1, 2, "taken")));
 
-        new TableCleanup(one).deleteFree(HOUR, "");
+        one.deleteFree(HOUR, "");
 
         assertThat(stored("a").queue()).isEqualTo("taken");
         assertThat(stored("b").version()).isZero();
@@ -328,14 +348,14 @@ abstract class LockTableContract {
             age(HOUR.multipliedBy(2));
             replies.beforeNext(() -> {
                 if (deleted) {
-                    new TableCleanup(two).deleteFree(HOUR, "");
+                    two.deleteFree(HOUR, "");
                     assertThat(rows()).isZero();
                 }
                 client.backend().acquire(Client.claim("a").withLeaseTime(HOUR)).get(1, TimeUnit.MINUTES);
                 leaveNote(client, 2, "new");
             });
 
-            new TableCleanup(one).deleteFree(HOUR, "");
+            one.deleteFree(HOUR, "");
 
             assertThat(stored("a").isFree()).isFalse();
             assertThat(note(client)).contains("new");
@@ -348,7 +368,7 @@ abstract class LockTableContract {
         age(HOUR.multipliedBy(2));
         replies.beforeNext(() -> two.delete(PREFIX + "a"));
 
-        new TableCleanup(one).deleteFree(HOUR, "");
+        one.deleteFree(HOUR, "");
 
         assertThat(rows()).isZero();
     }
@@ -370,7 +390,7 @@ abstract class LockTableContract {
         insert("recent");
         age(HOUR.dividedBy(2));
 
-        new TableCleanup(one).deleteFree(HOUR, "");
+        one.deleteFree(HOUR, "");
 
         for (String name : List.of("held", "kept", "a\nnote", "unreadable", "recent")) {
             assertThat(stored(name).version()).as(name).isNotZero();
@@ -380,11 +400,12 @@ abstract class LockTableContract {
 
     @Test
     void cleanupReadsOneBatchAtATimeWhateverTheAgeOfItsRows() throws Exception {
+        assumeTrue(database().plain() == null, "the plain dialect reads only old rows");
         insertMany("old", TableCleanup.BATCH + 1);
         age(HOUR.multipliedBy(2));
         insertMany("fresh", TableCleanup.BATCH);
 
-        assertThat(new TableCleanup(one).deleteFree(HOUR, "")).hasValue(PREFIX + "fresh" + (999 + TableCleanup.BATCH));
+        assertThat(one.deleteFree(HOUR, "")).hasValue(PREFIX + "fresh" + (999 + TableCleanup.BATCH));
         assertThat(rows()).isEqualTo(2 * TableCleanup.BATCH + 1);
 
         try (Client client = Client.of(database())) {
@@ -403,11 +424,12 @@ abstract class LockTableContract {
     }
 
     int rows() throws SQLException {
-        return database().count(TestDatabase.TABLE);
+        return database().count(database().table());
     }
 
     @Test
     void cleanupSkipsARowThatIsLocked() throws SQLException {
+        assumeTrue(database().plain() == null, "plain SQL cannot skip a locked row");
         insert("a", "b", "c");
         age(HOUR.multipliedBy(2));
         try (Connection other = database().getConnection();
@@ -415,7 +437,7 @@ abstract class LockTableContract {
             other.setAutoCommit(false);
             statement.executeUpdate("update distributed_lock set version = 2 where name = 'test:b'");
 
-            new TableCleanup(one).deleteFree(HOUR, "");
+            one.deleteFree(HOUR, "");
 
             other.commit();
         }
@@ -432,11 +454,11 @@ abstract class LockTableContract {
             leaveNote(client, 1, "");
         }
         age(HOUR.dividedBy(2));
-        new TableCleanup(one).deleteFree(Duration.ZERO, "");
+        one.deleteFree(Duration.ZERO, "");
         assertThat(rows()).isEqualTo(3);
 
         age(HOUR);
-        new TableCleanup(one).deleteFree(HOUR, "");
+        one.deleteFree(HOUR, "");
 
         assertThat(rows()).isOne();
         assertThat(stored("similar\nnote").version()).isNotZero();

@@ -7,8 +7,9 @@ final class MixedVersionProcess {
 
     private MixedVersionProcess() {}
 
-    /** @param arguments URL of the database */
+    /** @param arguments URL of the database, and the plain dialect if it is used */
     public static void main(String[] arguments) throws Exception {
-        SharingProcess.run(new JdbcLockBackend(new TestDatabase(arguments[0]), "mixed-version", TestDatabase.TABLE));
+        TestDatabase database = new TestDatabase(arguments[0], arguments.length > 1 ? arguments[1] : null);
+        SharingProcess.run(database.backend(database, "mixed-version"));
     }
 }

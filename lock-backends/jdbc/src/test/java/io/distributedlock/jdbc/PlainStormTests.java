@@ -27,7 +27,6 @@ class PlainStormTests implements StormTests {
         PlainDatabase database = PlainDatabase.at(postgres.url(), PlainDatabase.POSTGRES_CLOCK);
         String namespace = "storm-" + UUID.randomUUID();
         return Store.of(() -> database.leftovers(namespace), postgres.url(), namespace)
-                .withoutReleasedVersion()
                 .withFault("crash", () -> {
                     postgres.kill();
                     postgres.start();

@@ -51,7 +51,7 @@ class RestartTests {
         @BeforeEach
         void connect() {
             database().createTable();
-            backend = new JdbcLockBackend(database(), "restart", TestDatabase.TABLE);
+            backend = database().backend(database(), "restart");
             locks = LockEngine.builder(backend).build();
             runJobs();
         }
@@ -177,6 +177,15 @@ class RestartTests {
         @Override
         void endConnections() throws SQLException {
             database().endMySqlConnections();
+        }
+    }
+
+    @Nested
+    class WithThePlainDialect extends OnPostgres {
+
+        @Override
+        TestDatabase database() {
+            return TestDatabase.plainOnPostgres(postgres.url());
         }
     }
 }

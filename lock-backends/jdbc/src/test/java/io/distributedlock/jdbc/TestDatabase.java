@@ -13,11 +13,25 @@ import java.sql.Statement;
 import java.util.Objects;
 import java.util.logging.Logger;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
-/** An unpooled data source: each call opens a new connection. */
-record TestDatabase(String url) implements DataSource {
+/**
+ * An unpooled data source: each call opens a new connection.
+ *
+ * @param plain the value of {@code lock.jdbc.dialect}; {@code null} for the database's own dialect
+ */
+record TestDatabase(String url, @Nullable String plain) implements DataSource {
 
     static final String TABLE = "distributed_lock";
+
+    TestDatabase(String url) {
+        this(url, null);
+    }
+
+    /** The plain dialect on PostgreSQL. */
+    static TestDatabase plainOnPostgres(String url) {
+        return new TestDatabase(url, PlainDatabase.POSTGRES_CLOCK);
+    }
 
     static TestDatabase h2() {
         TestDatabase database = new TestDatabase("jdbc:h2:mem:locks;DB_CLOSE_DELAY=-1");
@@ -25,7 +39,20 @@ record TestDatabase(String url) implements DataSource {
         return database;
     }
 
+    String table() {
+        return plain == null ? TABLE : PlainDatabase.TABLE;
+    }
+
+    /** @param connections this data source, or one that wraps it */
+    JdbcLockBackend backend(DataSource connections, String namespace) {
+        return new JdbcLockBackend(connections, namespace, table(), plain);
+    }
+
     void createTable() {
+        if (plain != null) {
+            PlainDatabase.at(url, plain);
+            return;
+        }
         try (Connection connection = getConnection()) {
             String script = SqlDialect.of(connection.getMetaData()).script();
             try (InputStream text = getClass().getClassLoader().getResourceAsStream(script)) {

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.distributedlock.fencing.FencingToken;
 import io.distributedlock.fencing.StaleTokenException;
 import java.sql.Statement;
-import java.sql.Timestamp;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,9 +56,26 @@ abstract class JdbcFenceContract {
     /** Called first by tests that wait for a timeout. A hook for databases that ignore statement timeouts. */
     protected void expectATimeout() {}
 
+    /**
+     * Called first by tests in which a transaction waits for a commit. A hook for databases that then report a
+     * conflict.
+     */
+    protected void expectAWaiterToGoOn() {}
+
+    /** Whether this isolation level reads a snapshot, instead of locking what it reads. */
+    protected boolean takesSnapshot(int isolation) {
+        return true;
+    }
+
+    private boolean supports(int isolation) {
+        return database.metaData(facts -> facts.supportsTransactionIsolationLevel(isolation));
+    }
+
     @AfterEach
     void end() {
-        database.close();
+        if (database != null) { // open() may have skipped the test
+            database.close();
+        }
     }
 
     @Test
@@ -140,7 +157,7 @@ abstract class JdbcFenceContract {
             pool.setJdbcUrl(database.dataSource.getJdbcUrl());
             pool.setAutoCommit(false);
 
-            JdbcFence.builder(pool).build().enter("order", token(5, "a"));
+            database.fence(pool).build().enter("order", token(5, "a"));
         }
         assertThat(database.marks()).containsExactly(5L);
     }
@@ -148,6 +165,7 @@ abstract class JdbcFenceContract {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void secondTransactionWaitsUntilTheFirstCommits(boolean markExists) {
+        expectAWaiterToGoOn();
         if (markExists) {
             fence.enter("order", token(1, "z"));
         }
@@ -279,6 +297,9 @@ abstract class JdbcFenceContract {
         fence.enter("order", token(7, "b"));
         for (int isolation : List.of(
                 TransactionDefinition.ISOLATION_REPEATABLE_READ, TransactionDefinition.ISOLATION_SERIALIZABLE)) {
+            if (!supports(isolation)) {
+                continue;
+            }
             assertThatThrownBy(() -> database.inTransaction(isolation, TransactionDefinition.TIMEOUT_DEFAULT, () -> {
                         fence.enter("order", token(6, "a"));
                         return null;
@@ -289,6 +310,7 @@ abstract class JdbcFenceContract {
 
     @Test
     void manyHoldersCanCreateTheSameMark() {
+        expectAWaiterToGoOn();
         JdbcFence longWaitFence =
                 database.fence().lockWait(Duration.ofMinutes(1)).build();
         List<CompletableFuture<Void>> all = new ArrayList<>();
@@ -311,6 +333,7 @@ abstract class JdbcFenceContract {
     @ParameterizedTest
     @ValueSource(ints = {TransactionDefinition.ISOLATION_REPEATABLE_READ, TransactionDefinition.ISOLATION_SERIALIZABLE})
     void transactionWithAnOldSnapshotMustBeRetried(int isolation) {
+        assumeTrue(supports(isolation) && takesSnapshot(isolation), "this isolation level takes no snapshot");
         for (boolean markExists : List.of(false, true)) {
             assertThatThrownBy(() -> database.inTransaction(isolation, TransactionDefinition.TIMEOUT_DEFAULT, () -> {
                         database.marks(); // takes the snapshot
@@ -328,23 +351,17 @@ abstract class JdbcFenceContract {
     void cleanerDeletesOnlyOldMarks() {
         Clock inAMonth = Clock.offset(Clock.systemUTC(), Duration.ofDays(31));
         for (int i = 0; i < 2 * MarkCleaner.STEP + 1; i++) {
-            database.jdbc.update(
-                    "insert into lock_fence (resource, token, holder, touched) values (?, ?, ?, ?)",
-                    "old" + i,
-                    1,
-                    "a",
-                    Timestamp.from(Instant.now()));
+            database.insertMark("old" + i, 1, Instant.now());
         }
-        database.jdbc.update(
-                "insert into lock_fence (resource, token, holder, touched) values ('new', 2, 'a', ?)",
-                Timestamp.from(inAMonth.instant()));
+        database.insertMark("new", 2, inAMonth.instant());
         try (MarkCleaner cleaner = new MarkCleaner(fence, Duration.ofDays(30), inAMonth)) {
             cleaner.clean();
             assertThat(database.marks()).as("before the first fence is entered").hasSize(2 * MarkCleaner.STEP + 2);
 
             fence.enter("new", token(3, "b"));
             database.jdbc.update(
-                    "update lock_fence set touched = ? where resource = 'new'", Timestamp.from(inAMonth.instant()));
+                    "update %s set touched = ? where %s".formatted(database.table, database.markOf("new")),
+                    database.time(inAMonth.instant()));
             cleaner.clean();
             assertThat(database.marks()).containsExactly(3L);
         }
@@ -356,8 +373,8 @@ abstract class JdbcFenceContract {
         fence.enter("used", token(5, "a"));
         fence.enter("unused", token(1, "a"));
         database.jdbc.update(
-                "update lock_fence set touched = ?",
-                Timestamp.from(Instant.now().minus(Duration.ofDays(40))));
+                "update %s set touched = ?".formatted(database.table),
+                database.time(Instant.now().minus(Duration.ofDays(40))));
 
         fence.enter("used", token(again, "a"));
         try (MarkCleaner cleaner = new MarkCleaner(fence, Duration.ofDays(30))) {
@@ -382,7 +399,7 @@ abstract class JdbcFenceContract {
     @Test
     void cleanerIgnoresAMissingTable() {
         fence.enter("order", token(3, "b"));
-        database.jdbc.execute("drop table lock_fence");
+        database.jdbc.execute("drop table " + database.table);
         try (MarkCleaner cleaner = new MarkCleaner(fence, Duration.ofDays(30))) {
             assertThatCode(cleaner::clean).doesNotThrowAnyException();
         }

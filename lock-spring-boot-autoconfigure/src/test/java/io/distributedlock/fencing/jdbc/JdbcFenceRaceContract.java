@@ -3,13 +3,13 @@ package io.distributedlock.fencing.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.distributedlock.fencing.StaleTokenException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
@@ -59,7 +59,7 @@ abstract class JdbcFenceRaceContract extends JdbcFenceContract {
     void cleanerKeepsAMarkThatIsEnteredBeforeItsDelete(boolean deleted) {
         JdbcFence slow = fenceThatRunsBefore("delete", () -> {
             if (deleted) {
-                database.jdbc.update("delete from lock_fence where resource = 'order'");
+                database.jdbc.update("delete from %s where %s".formatted(database.table, database.markOf("order")));
             }
             fence.enter("order", token(5, "a"));
         });
@@ -72,6 +72,7 @@ abstract class JdbcFenceRaceContract extends JdbcFenceContract {
 
     @Test
     void cleanerKeepsAMarkThatAnOpenTransactionHasEntered() throws Exception {
+        assumeTrue(database.dialect != FenceDialect.PLAIN, "no portable query shows that the cleaner waits");
         JdbcFence patient = database.fence().lockWait(Duration.ofMinutes(1)).build();
         createOldMarks(patient);
 
@@ -104,8 +105,8 @@ abstract class JdbcFenceRaceContract extends JdbcFenceContract {
         through.enter("order", token(5, "a"));
         through.enter("unused", token(1, "a"));
         database.jdbc.update(
-                "update lock_fence set touched = ?",
-                Timestamp.from(Instant.now().minus(RETENTION.multipliedBy(2))));
+                "update %s set touched = ?".formatted(database.table),
+                database.time(Instant.now().minus(RETENTION.multipliedBy(2))));
     }
 
     private static void clean(JdbcFence fence) {
@@ -136,7 +137,7 @@ abstract class JdbcFenceRaceContract extends JdbcFenceContract {
                         });
             }
         };
-        return JdbcFence.builder(intercepted).lockWait(Duration.ofMinutes(1)).build();
+        return database.fence(intercepted).lockWait(Duration.ofMinutes(1)).build();
     }
 
     private static CompletableFuture<Void> inNewThread(Runnable task) {
