@@ -33,11 +33,8 @@ final class Overload extends ForwardingLockBackend {
     /** The reply timeout, which is longer than the wait time of the calls. */
     private static final long SHORT_OUTAGE = 3 * SECONDS;
 
-    /**
-     * The engine gets this many call intervals to refuse the surplus calls. It starts no probe for a second after one
-     * has succeeded, then needs another failed call, and its host may have been paused.
-     */
-    private static final int GRACE_INTERVALS = 5;
+    /** The engine gets this many call intervals to refuse the surplus calls, because its host may have been paused. */
+    private static final int GRACE_INTERVALS = 3;
 
     private static final long NEVER = -1;
 
@@ -55,6 +52,7 @@ final class Overload extends ForwardingLockBackend {
     /** When the previous call was made, by the wall clock. */
     private long lastCallMillis;
 
+    private long lastCall;
     private long failingSince = NEVER;
     private int intervalsOverTheLimit;
     private final Set<String> probed = new HashSet<>();
@@ -111,10 +109,13 @@ final class Overload extends ForwardingLockBackend {
     }
 
     private void checkWaitingCalls() {
-        if (failingSince != NEVER && (host.wallMillis() - lastCallMillis) * MILLIS > CALL_INTERVAL + 50 * MILLIS) {
+        // The wall clock shows a suspended machine, and the monotonic one a pause during which the other was set back.
+        long sinceLastCall = Math.max(now() - lastCall, (host.wallMillis() - lastCallMillis) * MILLIS);
+        if (failingSince != NEVER && sinceLastCall > CALL_INTERVAL + 50 * MILLIS) {
             failingSince = now(); // a probe during which the host was paused proves nothing
         }
         lastCallMillis = host.wallMillis();
+        lastCall = now();
         boolean isLong = failingSince != NEVER && now() - failingSince > SHORT_OUTAGE;
         long waiting = calls.stream()
                 .limit(Math.max(0, calls.size() - 2))

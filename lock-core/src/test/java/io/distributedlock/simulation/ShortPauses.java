@@ -28,7 +28,7 @@ final class ShortPauses {
         }
         holds.add(hold);
         if (!hold.instance.host.isPaused() && simulation.dice.oneIn(simulation.scenario.aimOneIn())) {
-            pause(hold.instance.host, simulation.dice.nextLong(hold.leaseNanos() / 3));
+            pause(hold.instance.host, simulation.dice.nextLong(leaseOf(hold) / 3));
         }
     }
 
@@ -42,7 +42,7 @@ final class ShortPauses {
     void check() {
         holds.removeIf(hold -> !hold.working);
         for (Hold hold : holds) {
-            long lease = hold.leaseNanos();
+            long lease = leaseOf(hold);
             long paused = nanosPausedSince(now() - 2 * lease);
             if (hold.nanosValid() + paused < lease / 3) {
                 simulation.history.violation(
@@ -66,6 +66,10 @@ final class ShortPauses {
                 .filter(pause -> pause.until() > since)
                 .mapToLong(pause -> Math.min(pause.until(), now()) - pause.from())
                 .sum();
+    }
+
+    private long leaseOf(Hold hold) {
+        return simulation.store.grantedNanos(hold.leaseNanos());
     }
 
     private long now() {

@@ -54,6 +54,11 @@ abstract class Store {
         return true;
     }
 
+    /** Returns the lease that the store grants for this lease time. */
+    long grantedNanos(long leaseNanos) {
+        return leaseNanos;
+    }
+
     final long micros() {
         return 1_800_000_000_000_000L + (simulation.scheduler.now() + clockOffset) / 1000;
     }

@@ -152,6 +152,12 @@ final class QuorumStore extends Store implements Server.Observer {
     void cleanUp(Host host) {}
 
     @Override
+    long grantedNanos(long leaseNanos) {
+        return Math.min(
+                leaseNanos, maxLeaseTime.minus(simulation.scenario.lockDelay()).toNanos());
+    }
+
+    @Override
     boolean hasQueue() {
         return false;
     }
