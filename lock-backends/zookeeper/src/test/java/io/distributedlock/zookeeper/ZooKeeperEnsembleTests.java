@@ -65,7 +65,7 @@ class ZooKeeperEnsembleTests {
         two.close();
         client.close();
         for (InstanceSpec server : killed) {
-            ensemble.restartServer(server);
+            ZooKeeperInstances.restart(ensemble, server);
         }
     }
 

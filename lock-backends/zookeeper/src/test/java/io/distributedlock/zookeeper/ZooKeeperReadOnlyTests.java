@@ -55,7 +55,7 @@ class ZooKeeperReadOnlyTests {
                         .cause()
                         .hasMessageContaining("restore a majority");
 
-                ensemble.restartServer(servers[1]);
+                ZooKeeperInstances.restart(ensemble, servers[1]);
                 await().atMost(Duration.ofSeconds(30))
                         .ignoreExceptions()
                         .until(() -> get(backend.acquire(claim)).isPresent());
@@ -75,7 +75,8 @@ class ZooKeeperReadOnlyTests {
             InstanceSpec server = ensemble.getInstances().iterator().next();
             ZooKeeperSettings settings = ZooKeeperSettings.of(ensemble.getConnectString(), "shop");
             try (ContendedLock lock = new ContendedLock(() -> new ZooKeeperLockBackend(settings))) {
-                lock.surviveReadOnlyPhase(() -> ensemble.killServer(server), () -> ensemble.restartServer(server));
+                lock.surviveReadOnlyPhase(
+                        () -> ensemble.killServer(server), () -> ZooKeeperInstances.restart(ensemble, server));
             }
         }
     }

@@ -1,10 +1,16 @@
 package io.distributedlock.testserver;
 
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
 import java.net.BindException;
+import java.net.ConnectException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
+import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
@@ -47,6 +53,26 @@ public final class ServerPorts {
             }
         }
         throw new IOException("No free port from %d to %d".formatted(FIRST, FIRST + COUNT - 1));
+    }
+
+    /**
+     * Waits until nothing listens on a port. A process that another thread is starting briefly inherits the sockets of
+     * this JVM, so one may outlive its {@code close()}. Binding the port to find out would create another such socket.
+     */
+    static void awaitClosed(int port) {
+        await("port " + port + " is closed")
+                .pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(10))
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> {
+                    try {
+                        new Socket(InetAddress.getLoopbackAddress(), port).close();
+                        return false;
+                    } catch (SocketException refusedOrReset) {
+                        return refusedOrReset instanceof ConnectException;
+                    }
+                });
     }
 
     static boolean isFree(int port) throws IOException {

@@ -85,7 +85,7 @@ public final class ZooKeeperEnsembleExtension extends ServerExtension {
      * @throws Exception if that fails
      */
     public void start(int member) throws Exception {
-        running().restartServer(spec(member));
+        ZooKeeperInstances.restart(running(), spec(member));
     }
 
     /**

@@ -86,7 +86,7 @@ public final class ZooKeeperServerExtension extends ServerExtension {
      * @throws Exception if it does not start
      */
     public void start() throws Exception {
-        own("started").restart();
+        restart(own("started"));
     }
 
     /**
@@ -104,7 +104,13 @@ public final class ZooKeeperServerExtension extends ServerExtension {
      * @throws Exception if that fails
      */
     public void restart() throws Exception {
-        own("restarted").restart();
+        restart(own("restarted"));
+    }
+
+    private static void restart(TestingServer server) throws Exception {
+        server.stop();
+        ServerPorts.awaitClosed(server.getPort());
+        server.restart();
     }
 
     @Override

@@ -1,7 +1,9 @@
 package io.distributedlock.testserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import org.apache.zookeeper.util.ServiceUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -21,5 +23,14 @@ class ZooKeeperServerExtensionTests {
         assertThat(Wire.ask(zooKeeper.connectString(), "srvr")).contains("Mode: standalone");
         zooKeeper.restart();
         assertThat(Wire.ask(zooKeeper.connectString(), "srvr")).contains("Mode: standalone");
+    }
+
+    @Test
+    void failingServerDoesNotEndTheJvm() throws Exception {
+        zooKeeper.restart();
+
+        assertThatIllegalStateException()
+                .isThrownBy(() -> ServiceUtils.requestSystemExit(2))
+                .withMessageContaining("exit code 2");
     }
 }
