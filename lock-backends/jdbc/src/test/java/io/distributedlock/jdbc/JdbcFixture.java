@@ -2,6 +2,7 @@ package io.distributedlock.jdbc;
 
 import io.distributedlock.spi.LockBackend;
 import io.distributedlock.testkit.contract.BackendFixture;
+import io.distributedlock.testserver.storm.Probes;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -113,11 +114,13 @@ class JdbcFixture implements BackendFixture {
         List<String> left = new ArrayList<>();
         try (Connection connection = database.getConnection();
                 PreparedStatement taken = connection.prepareStatement(
-                        "select name, queue from distributed_lock where name like ? and char_length(queue) >= 20")) {
+                        "select name, queue, written from distributed_lock where name like ? and char_length(queue) >= 20")) {
             taken.setString(1, namespace + ":%");
             try (ResultSet rows = taken.executeQuery()) {
                 while (rows.next()) {
-                    left.add(rows.getString(1) + ": " + rows.getString(2));
+                    if (!Probes.hasExpired(rows.getString(1), rows.getLong(3), rows.getString(2))) {
+                        left.add(rows.getString(1) + ": " + rows.getString(2));
+                    }
                 }
             }
         }

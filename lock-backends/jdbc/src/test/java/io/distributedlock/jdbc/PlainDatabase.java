@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.distributedlock.spi.support.PlainSql;
 import io.distributedlock.testkit.contract.BackendFixture;
 import io.distributedlock.testserver.EmbeddedDatabase;
+import io.distributedlock.testserver.storm.Probes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.sql.Connection;
@@ -82,18 +83,21 @@ record PlainDatabase(TestDatabase source, @Nullable String dialect) {
         return new JdbcLockBackend(connections, namespace, TABLE, dialect);
     }
 
-    private record Row(String id, String name, String claims) {}
+    private record Row(String id, String name, String claims, long written) {}
 
     private List<Row> rows(String namespace) throws SQLException {
         List<Row> found = new ArrayList<>();
         try (Connection connection = source.getConnection();
                 PreparedStatement all = connection.prepareStatement(
-                        "select id, lock_name, claims from " + TABLE + " where lock_name like ?")) {
+                        "select id, lock_name, claims, written from " + TABLE + " where lock_name like ?")) {
             all.setString(1, namespace + ":%");
             try (ResultSet rows = all.executeQuery()) {
                 while (rows.next()) {
                     found.add(new Row(
-                            rows.getString(1), rows.getString(2), Objects.requireNonNullElse(rows.getString(3), "")));
+                            rows.getString(1),
+                            rows.getString(2),
+                            Objects.requireNonNullElse(rows.getString(3), ""),
+                            rows.getLong(4)));
                 }
             }
         }
@@ -103,6 +107,7 @@ record PlainDatabase(TestDatabase source, @Nullable String dialect) {
     Collection<String> leftovers(String namespace) throws SQLException {
         return rows(namespace).stream()
                 .filter(row -> row.claims().length() >= 20) // more than the last token
+                .filter(row -> !Probes.hasExpired(row.name(), row.written(), row.claims()))
                 .map(row -> row.name().replace('?', '\n') + ": " + row.claims())
                 .toList();
     }

@@ -8,6 +8,7 @@ import com.mongodb.client.model.Filters;
 import io.distributedlock.spi.LockBackend;
 import io.distributedlock.testkit.contract.BackendFixture;
 import io.distributedlock.testserver.TcpProxy;
+import io.distributedlock.testserver.storm.Probes;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -109,7 +110,14 @@ class MongoFixture implements BackendFixture {
         client.getDatabase(DATABASE)
                 .getCollection(COLLECTION)
                 .find(Filters.and(Filters.eq("_id.namespace", namespace), Filters.regex("queue", "\n")))
-                .forEach(lock -> left.add(lock.toString()));
+                .forEach(lock -> {
+                    if (!Probes.hasExpired(
+                            String.valueOf(lock.get("_id")),
+                            lock.getDate("written").getTime() * 1000,
+                            lock.getString("queue"))) {
+                        left.add(lock.toString());
+                    }
+                });
         return left;
     }
 

@@ -167,13 +167,11 @@ public final class Storm implements AutoCloseable {
     }
 
     /**
-     * Notes outlive their locks, and the lock of the periodic cleanup stays held after a pass. Nothing acquires the
-     * lock of an interrupted outage probe again, so its expired claim stays in the record until the cleanup.
+     * Notes outlive their locks, and the lock of the periodic cleanup stays held after a pass.
      */
     private List<String> leftovers() throws Exception {
         return store.leftovers.call().stream()
-                .filter(left ->
-                        !left.contains("\nnote") && !left.contains("\ncleanup") && !left.contains("outage-probe:"))
+                .filter(left -> !left.contains("\nnote") && !left.contains("\ncleanup"))
                 .toList();
     }
 
