@@ -122,6 +122,28 @@ class RedisHandOffTests extends AbstractRedisTests {
         assertThat(two.release(waiter)).succeedsWithin(TIMEOUT);
     }
 
+    /** Its claim has queued again because the permit had expired, and then the server's clock was set back. */
+    @Test
+    void aRevivedPermitKeepsItsTokenAtTheNextHandOff() {
+        LockClaim other = claim("a", LONG, Duration.ZERO).shared(2);
+        LockClaim revived = claim("a", LONG, LONG).shared(2);
+        held(one::acquire, other);
+        LockGrant grant = held(two::acquire, revived);
+        redis.commands()
+                .zadd(
+                        redis.queue("a"),
+                        grant.token(),
+                        QueueMember.of(revived, two.channel).text());
+
+        assertThat(two.replay(revived, two.channel).join()).isInstanceOf(AcquireReply.Granted.class);
+
+        assertThat(redis.stored.isQueued(revived)).isFalse();
+        one.release(other).join();
+        assertThat(closedAfterTheTest(redis.backend()).inspect("a").join().holders())
+                .singleElement()
+                .matches(holder -> holder.fencingToken() == grant.token());
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anExpiredHandOffIsNotUsedAfterTheClockWasSetBack(boolean shared) {
