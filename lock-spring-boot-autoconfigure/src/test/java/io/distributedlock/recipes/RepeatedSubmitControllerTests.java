@@ -9,7 +9,6 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import io.distributedlock.LockNotAcquiredException;
 import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
-import io.distributedlock.memory.InMemoryLockBackend;
 import io.distributedlock.recipes.RepeatedSubmitTests.NoRepeat;
 import io.distributedlock.recipes.RepeatedSubmitTests.Users;
 import io.distributedlock.testkit.VirtualTime;
@@ -180,7 +179,7 @@ class RepeatedSubmitControllerTests {
         VirtualTime time = new VirtualTime();
         return Locking.application(controller)
                 .withBean("users", Users.class, Users::new)
-                .withBean(InMemoryLockBackend.class, () -> new InMemoryLockBackend(time, time::nanoTime));
+                .withBean(FrozenStore.class, () -> new FrozenStore(time));
     }
 
     @Test

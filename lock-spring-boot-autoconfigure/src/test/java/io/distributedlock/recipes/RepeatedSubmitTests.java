@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.distributedlock.LockNotAcquiredException;
 import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
-import io.distributedlock.memory.InMemoryLockBackend;
 import io.distributedlock.testkit.VirtualTime;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -55,7 +54,7 @@ class RepeatedSubmitTests {
         VirtualTime time = new VirtualTime();
         Locking.application(Checkout.class)
                 .withBean("users", Users.class, () -> users)
-                .withBean(InMemoryLockBackend.class, () -> new InMemoryLockBackend(time, time::nanoTime))
+                .withBean(FrozenStore.class, () -> new FrozenStore(time))
                 .run(context -> {
                     Checkout checkout = context.getBean(Checkout.class);
                     checkout.order(new Cart("tea", 1));
