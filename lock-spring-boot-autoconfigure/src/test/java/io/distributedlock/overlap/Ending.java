@@ -5,6 +5,13 @@ enum Ending {
     RETURN,
     EXCEPTION,
     ERROR,
+    /**
+     * The work throws what a call for another lock throws in an outage, which {@code onOutage} must not take for its
+     * own.
+     */
+    FOREIGN_OUTAGE,
+    FOREIGN_CONTENTION,
+    FOREIGN_LOSS,
     /** The caller cancels the future, subscription or coroutine. */
     CANCELLATION,
     /** The calling thread is interrupted. */
@@ -17,5 +24,9 @@ enum Ending {
     /** The store is down, and {@code onOutage = RUN} applies where the way has it. */
     OUTAGE,
     /** The lock is lost, as after a long pause or the {@code maxHoldTime}. */
-    LOSS
+    LOSS;
+
+    boolean isExceptionOfTheLibrary() {
+        return name().startsWith("FOREIGN");
+    }
 }

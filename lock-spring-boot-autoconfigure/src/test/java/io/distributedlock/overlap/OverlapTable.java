@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.context.ApplicationContext;
@@ -26,7 +25,6 @@ import reactor.core.publisher.Flux;
  * combinations that {@linkplain Combination#mayOverlap may overlap} have to, so that their list stays true.
  */
 @Isolated // a cancelled call also waits for the commits of other tests
-@Tag("integrations")
 public abstract class OverlapTable {
 
     private final InMemoryLockBackend store = new InMemoryLockBackend();
@@ -47,11 +45,16 @@ public abstract class OverlapTable {
         throw new IllegalStateException("No method for " + way);
     }
 
+    boolean includes(Combination combination) {
+        return true;
+    }
+
     @TestFactory
     public Stream<DynamicTest> workNeverOverlaps() {
         return Combination.all().stream()
                 .filter(combination ->
                         combination.way().isKotlin() != kotlinBeans().isEmpty())
+                .filter(this::includes)
                 .map(combination -> dynamicTest(combination.toString(), () -> play(combination)));
     }
 
@@ -65,7 +68,10 @@ public abstract class OverlapTable {
                     .play();
         } catch (AssertionError | Exception e) {
             first.context().close();
-            throw new AssertionError(combination + ": " + work.events, e);
+            // A leak or a hang is intermittent, so a retry would hide it. A timeout as the cause would allow one.
+            AssertionError failure = new AssertionError("%s: %s, %s".formatted(combination, work.events, e));
+            failure.addSuppressed(e);
+            throw failure;
         }
     }
 

@@ -36,6 +36,7 @@ final class Run {
     private final Instance first;
     private final Instance second;
     private final LockEngine locks;
+    private final SeveralLocks several;
     private final Supplier<Flux<?>> kotlin;
     private final CompletableFuture<Thread> caller = new CompletableFuture<>();
     private final CompletableFuture<CompletableFuture<?>> result = new CompletableFuture<>();
@@ -49,6 +50,7 @@ final class Run {
         this.first = first;
         this.second = second;
         this.locks = first.locks();
+        this.several = first.context().getBean(SeveralLocks.class);
         this.kotlin = kotlin;
     }
 
@@ -64,8 +66,10 @@ final class Run {
         }
         until(() -> locks.held().isEmpty() && locks.waiting().isEmpty());
         until(() -> second.locks().held().isEmpty() && second.locks().waiting().isEmpty());
-        until(() -> second.locks().inspect(work.lock()).holders().isEmpty());
-        assertThat(second.locks().inspect(work.lock()).waiters()).isEmpty();
+        for (String name : work.locks()) {
+            until(() -> second.locks().inspect(name).holders().isEmpty());
+            assertThat(second.locks().inspect(name).waiters()).isEmpty();
+        }
         if (combination.way() == Way.JOB && combination.ending() != Ending.LOSS) {
             second.fireJob(); // late, for the same due time
         }
@@ -143,6 +147,12 @@ final class Run {
             case MONO -> waitFor(application.mono(work).flux());
             case FLUX -> waitFor(application.flux(work));
             case MONO_ON_SCHEDULER -> waitFor(application.monoOnScheduler(work).flux());
+            case NESTED_BLOCKING -> several.nestedBlocking(work);
+            case NESTED_FUTURE -> waitFor(several.nestedFuture(work));
+            case NESTED_MONO -> waitFor(several.nestedMono(work).flux());
+            case GROUP_BLOCKING -> several.groupBlocking(work);
+            case GROUP_FUTURE -> waitFor(several.groupFuture(work));
+            case GROUP_MONO -> waitFor(several.groupMono(work).flux());
             case COROUTINE, FLOW -> waitFor(kotlin.get());
             case JOB -> first.fireJob();
             case RUN_IF_LEADER -> first.election().runIfLeader(ROLE, () -> application.unlocked(work));
@@ -187,7 +197,7 @@ final class Run {
             case SHUTDOWN -> inBackground(first.context()::close);
             case STEP_DOWN -> inBackground(() -> first.election().stepDown(ROLE));
             case LOSS -> locks.forceRelease(work.lock());
-            case RETURN, EXCEPTION, ERROR, WAIT_TIME, OUTAGE -> {}
+            case RETURN, EXCEPTION, ERROR, FOREIGN_OUTAGE, FOREIGN_CONTENTION, FOREIGN_LOSS, WAIT_TIME, OUTAGE -> {}
         }
     }
 

@@ -16,6 +16,14 @@ public enum Way {
     FLUX,
     /** The stream switches threads, and then does the work or begins its transaction. */
     MONO_ON_SCHEDULER,
+    /** The other instance wants the outer one of two locks, and the transaction begins under the inner one. */
+    NESTED_BLOCKING,
+    NESTED_FUTURE,
+    NESTED_MONO,
+    /** One call takes several names, and the other instance wants the last. */
+    GROUP_BLOCKING,
+    GROUP_FUTURE,
+    GROUP_MONO,
     COROUTINE,
     FLOW,
     JOB,
@@ -32,10 +40,24 @@ public enum Way {
     }
 
     boolean isStream() {
-        return this == MONO || this == FLUX || this == MONO_ON_SCHEDULER || isKotlin();
+        return this == MONO
+                || this == FLUX
+                || this == MONO_ON_SCHEDULER
+                || this == NESTED_MONO
+                || this == GROUP_MONO
+                || isKotlin();
     }
 
     boolean hasResult() {
-        return isStream() || this == ASYNC || this == FUTURE || this == FUTURE_ON_EXECUTOR;
+        return isStream()
+                || this == ASYNC
+                || this == FUTURE
+                || this == FUTURE_ON_EXECUTOR
+                || this == NESTED_FUTURE
+                || this == GROUP_FUTURE;
+    }
+
+    boolean hasSeveralLocks() {
+        return name().startsWith("NESTED") || name().startsWith("GROUP");
     }
 }

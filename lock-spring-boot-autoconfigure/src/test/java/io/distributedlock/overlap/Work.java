@@ -1,6 +1,11 @@
 package io.distributedlock.overlap;
 
+import io.distributedlock.LockBackendException;
+import io.distributedlock.LockLostException;
+import io.distributedlock.LockNotAcquiredException;
+import io.distributedlock.LossReason;
 import io.distributedlock.internal.Blocking;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -27,6 +32,10 @@ public final class Work {
         return lock;
     }
 
+    public List<String> locks() {
+        return List.of("another:" + lock, lock);
+    }
+
     boolean givesUp() {
         return combination.ending() == Ending.WAIT_TIME || combination.ending() == Ending.OUTAGE;
     }
@@ -48,6 +57,9 @@ public final class Work {
         return switch (combination.ending()) {
             case EXCEPTION -> throw new IllegalStateException("The work failed");
             case ERROR -> throw new AssertionError("The work failed");
+            case FOREIGN_OUTAGE -> throw new LockBackendException("other", "The store is down", null, true);
+            case FOREIGN_CONTENTION -> throw new LockNotAcquiredException("other", "It is held", Duration.ZERO);
+            case FOREIGN_LOSS -> throw new LockLostException("other", "It was lost", 1, LossReason.NOT_HELD);
             default -> "done";
         };
     }

@@ -8,10 +8,12 @@ import kotlinx.coroutines.flow.flow
 import kotlinx.coroutines.reactor.asFlux
 import kotlinx.coroutines.reactor.mono
 import kotlinx.coroutines.withContext
+import org.junit.jupiter.api.Tag
 import org.springframework.context.ApplicationContext
 import org.springframework.transaction.annotation.Transactional
 import reactor.core.publisher.Flux
 
+@Tag("integrations")
 class CoroutineOverlapTests : OverlapTable() {
 
     open class Coroutines {
