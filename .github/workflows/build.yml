@@ -58,5 +58,24 @@ jobs:
           path: |
             **/surefire-reports/
             target/test-journal.tsv
+            target/tested-servers.tsv
           if-no-files-found: ignore
           retention-days: 14
+  tested-versions:
+    needs: lane
+    runs-on: ubuntu-latest
+    # On other systems, the check only prints what is missing.
+    container: debian:12
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/download-artifact@v5
+        with:
+          pattern: test-reports-*
+          path: reports
+      - name: Tests have run on each version that docs/backends.md calls tested
+        shell: bash
+        run: |
+          find reports -name tested-servers.tsv -exec cat {} + > servers.tsv
+          . .ci/checks.sh
+          expect_documented_versions servers.tsv

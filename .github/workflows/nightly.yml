@@ -32,6 +32,17 @@ jobs:
       - run: >
           ./mvnw -B -ntp test -P-build-server -am -pl '${{ matrix.module }}' '-Dtest=${{ matrix.test }}'
           "-Dsimulation.first=$((100000000 + GITHUB_RUN_NUMBER * 20000))" -Dsimulation.seeds=20000
+  pauses:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: LOCK_TEST_HIDE_SERVERS=true CI='' .ci/with-pauses ./mvnw -B -ntp verify -P-build-server
   databases:
     name: ${{ matrix.dialect }}
     runs-on: ubuntu-latest
