@@ -227,6 +227,29 @@ class BatchTests {
     }
 
     @Test
+    void getPastLockedRecordsWithOneTimeoutForEachRenewalIfTheStoreHasNoBatches() {
+        one.batches = false;
+        List<LockGrant> held = hold("a", "b", "c", "d", "e");
+        one.rejected.addAll(List.of("a", "c"));
+        one.timeUntilRejection = ofSeconds(2);
+        List<Renewal> last = List.of();
+
+        for (int round = 0; round < 4; round++) {
+            one.requests.clear();
+            var renewals = one.renew(held);
+            one.run();
+            last = renewals.join();
+            assertThat(one.requests)
+                    .filteredOn(request -> request.matches("write.* [ac]\\b.*"))
+                    .hasSize(1);
+        }
+
+        assertThat(last)
+                .extracting(renewal -> renewal instanceof Renewal.Renewed)
+                .containsExactly(false, true, false, true, true);
+    }
+
+    @Test
     void areNotAllRenewedAloneIfTheStoreRejectsEveryWrite() {
         String[] names = IntStream.range(0, 100).mapToObj(String::valueOf).toArray(String[]::new);
         List<LockGrant> held = hold(names);

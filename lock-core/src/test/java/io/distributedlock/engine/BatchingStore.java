@@ -30,6 +30,7 @@ final class BatchingStore extends QueueBackend {
     /** Locks whose writes fail the whole request. */
     final Set<String> rejected = new HashSet<>();
 
+    Duration timeUntilRejection = Duration.ZERO;
     boolean batches = true;
     Duration latency = Duration.ZERO;
 
@@ -92,6 +93,7 @@ final class BatchingStore extends QueueBackend {
         requests.add(writes.stream().map(Write::name).collect(Collectors.joining(" ", "write ", "")));
         time.pass(latency);
         if (writes.stream().anyMatch(write -> rejected.contains(write.name()))) {
+            time.pass(timeUntilRejection);
             throw new IOException("rejected");
         }
         int count = 0;

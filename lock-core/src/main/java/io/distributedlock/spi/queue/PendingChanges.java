@@ -89,6 +89,7 @@ final class PendingChanges {
     }
 
     synchronized void suspect(String name) {
+        suspects.remove(name); // the latest one goes last
         if (suspects.add(name) && suspects.size() > MAX_SUSPECTS) {
             suspects.remove(suspects.iterator().next());
         }
@@ -159,17 +160,38 @@ final class PendingChanges {
 
     private void takeRenewals(List<QueueChange> taken) {
         List<String> names = renewals.element();
-        List<List<String>> alone = new ArrayList<>();
+        Set<String> alone = new LinkedHashSet<>();
         for (String name : names) {
             Entry entry = entries.get(name);
             if (entry != null && (names.size() == 1 || canRenewWithOthers(entry))) {
                 take(entry, taken);
             } else if (entry != null) {
-                alone.add(List.of(name));
+                alone.add(name);
             }
         }
         renewals.remove(); // only now, so that an error leaves the remaining locks to abandon()
-        alone.forEach(renewals::addFirst);
+        if (!alone.isEmpty() && !backend.supportsBatches()) {
+            Deque<String> latestFirst = new ArrayDeque<>();
+            suspects.stream().filter(alone::remove).forEach(latestFirst::addFirst);
+            latestFirst.forEach(name -> renewals.addFirst(List.of(name)));
+        }
+        alone.forEach(name -> renewals.addFirst(List.of(name)));
+    }
+
+    /** Takes the renewals of suspects that are next in turn. */
+    synchronized List<QueueChange> takeSuspectRenewals() {
+        List<QueueChange> changes = new ArrayList<>();
+        while (!renewals.isEmpty()
+                && renewals.element().size() == 1
+                && isSuspectRenewal(renewals.element().get(0))) {
+            takeRenewals(changes);
+        }
+        return changes;
+    }
+
+    private boolean isSuspectRenewal(String name) {
+        Entry entry = entries.get(name);
+        return suspects.contains(name) && (entry == null || canShareAWrite(entry));
     }
 
     private void take(Entry entry, List<QueueChange> taken) {
