@@ -31,6 +31,9 @@ final class PlainTable extends LockTable {
     /** No portable statement skips a row that another transaction has locked. */
     private static final int TIMEOUT_SECONDS = 2;
 
+    /** The cleanup divides the keys by their first two hex digits. */
+    private static final int LAST_RANGE = 0xff;
+
     private final PlainSql sql;
     private final Calendar utc = new GregorianCalendar(TimeZone.getTimeZone(ZoneOffset.UTC));
 
@@ -139,18 +142,18 @@ final class PlainTable extends LockTable {
     }
 
     /**
-     * Reads the old rows in any order, because Oracle may sort the keys differently than it compares them. So each
-     * batch meets the rows that the previous one has kept, and reads that many more.
+     * Reads ranges of keys without sorting them, because Oracle may sort the keys differently than it compares them. If
+     * a range needs several batches, each meets the rows that the previous one has kept, and so reads more.
      *
-     * @param after how many rows the previous batch has kept
+     * @param after the range, and how many of its rows the previous batch has kept
      */
     @Override
     Optional<String> deleteFree(Duration unusedFor, String after) throws SQLException {
+        String[] position = (after.isEmpty() ? "0 0" : after).split(" ", -1);
+        int range = Integer.parseInt(position[0]);
+        int limit = TableCleanup.BATCH + 2 * Integer.parseInt(position[1]);
         long now = now();
-        int limit = TableCleanup.BATCH + (after.isEmpty() ? 0 : 2 * Integer.parseInt(after));
-        PreparedStatement find = bound(
-                "select lock_version, claims, written, id, lock_name from %1$s where written < ?",
-                now - unusedFor.toNanos() / 1000);
+        PreparedStatement find = rowsIn(range, now - unusedFor.toNanos() / 1000);
         find.setMaxRows(limit);
         Map<String, Long> free = new HashMap<>();
         int count = 0;
@@ -169,7 +172,22 @@ final class PlainTable extends LockTable {
                     bound("delete from %1$s where id = ? and lock_version = ?", row.getKey(), row.getValue())
                             .executeUpdate());
         }
-        return count < limit ? Optional.empty() : Optional.of(Integer.toString(kept));
+        if (count == limit) {
+            return Optional.of(range + " " + kept);
+        }
+        return range == LAST_RANGE ? Optional.empty() : Optional.of((range + 1) + " 0");
+    }
+
+    /** The first and last range are open, so that together they cover all keys in any collation. */
+    private PreparedStatement rowsIn(int range, long writtenBefore) throws SQLException {
+        String old = "select lock_version, claims, written, id, lock_name from %1$s where written < ? and ";
+        String from = "%02x".formatted(range);
+        String until = "%02x".formatted(range + 1);
+        return switch (range) {
+            case 0 -> bound(old + "id < ?", writtenBefore, until);
+            case LAST_RANGE -> bound(old + "id >= ?", writtenBefore, from);
+            default -> bound(old + "id >= ? and id < ?", writtenBefore, from, until);
+        };
     }
 
     private int change(PreparedStatement statement) throws SQLException {

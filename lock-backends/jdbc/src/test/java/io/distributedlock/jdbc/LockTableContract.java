@@ -297,7 +297,7 @@ abstract class LockTableContract {
             leaveNote(later, 1, "");
             age(HOUR.multipliedBy(2));
             replies.beforeNext(() -> {
-                two.deleteFree(HOUR, "");
+                cleanUp(two, HOUR);
                 assertThat(rows()).isZero();
                 if (recreated) {
                     try (Client restarted = Client.of(database())) {
@@ -333,7 +333,7 @@ abstract class LockTableContract {
         age(HOUR.multipliedBy(2));
         replies.beforeNext(() -> two.write(PREFIX, new Write("a", 1, 2, "taken")));
 
-        one.deleteFree(HOUR, "");
+        cleanUp(one, HOUR);
 
         assertThat(stored("a").queue()).isEqualTo("taken");
         assertThat(stored("b").version()).isZero();
@@ -348,14 +348,14 @@ abstract class LockTableContract {
             age(HOUR.multipliedBy(2));
             replies.beforeNext(() -> {
                 if (deleted) {
-                    two.deleteFree(HOUR, "");
+                    cleanUp(two, HOUR);
                     assertThat(rows()).isZero();
                 }
                 client.backend().acquire(Client.claim("a").withLeaseTime(HOUR)).get(1, TimeUnit.MINUTES);
                 leaveNote(client, 2, "new");
             });
 
-            one.deleteFree(HOUR, "");
+            cleanUp(one, HOUR);
 
             assertThat(stored("a").isFree()).isFalse();
             assertThat(note(client)).contains("new");
@@ -368,7 +368,7 @@ abstract class LockTableContract {
         age(HOUR.multipliedBy(2));
         replies.beforeNext(() -> two.delete(PREFIX + "a"));
 
-        one.deleteFree(HOUR, "");
+        cleanUp(one, HOUR);
 
         assertThat(rows()).isZero();
     }
@@ -390,7 +390,7 @@ abstract class LockTableContract {
         insert("recent");
         age(HOUR.dividedBy(2));
 
-        one.deleteFree(HOUR, "");
+        cleanUp(one, HOUR);
 
         for (String name : List.of("held", "kept", "a\nnote", "unreadable", "recent")) {
             assertThat(stored(name).version()).as(name).isNotZero();
@@ -412,6 +412,13 @@ abstract class LockTableContract {
             client.backend().deleteUnused();
         }
         assertThat(rows()).isEqualTo(TableCleanup.BATCH);
+    }
+
+    private static void cleanUp(LockTable table, Duration unusedFor) throws SQLException {
+        Optional<String> next = table.deleteFree(unusedFor, "");
+        while (next.isPresent()) {
+            next = table.deleteFree(unusedFor, next.get());
+        }
     }
 
     void insertMany(String name, int count) throws SQLException {
@@ -437,7 +444,7 @@ abstract class LockTableContract {
             other.setAutoCommit(false);
             statement.executeUpdate("update distributed_lock set version = 2 where name = 'test:b'");
 
-            one.deleteFree(HOUR, "");
+            cleanUp(one, HOUR);
 
             other.commit();
         }
@@ -454,11 +461,11 @@ abstract class LockTableContract {
             leaveNote(client, 1, "");
         }
         age(HOUR.dividedBy(2));
-        one.deleteFree(Duration.ZERO, "");
+        cleanUp(one, Duration.ZERO);
         assertThat(rows()).isEqualTo(3);
 
         age(HOUR);
-        one.deleteFree(HOUR, "");
+        cleanUp(one, HOUR);
 
         assertThat(rows()).isOne();
         assertThat(stored("similar\nnote").version()).isNotZero();
