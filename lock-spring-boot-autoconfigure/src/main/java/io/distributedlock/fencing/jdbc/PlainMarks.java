@@ -12,8 +12,6 @@ import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.jdbc.BadSqlGrammarException;
-import org.springframework.jdbc.UncategorizedSQLException;
-import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
@@ -27,14 +25,19 @@ record PlainMarks(JdbcTemplate jdbc, String table) {
     /** SQLite reports no SQL states. */
     private static final int SQLITE_CONSTRAINT = 19;
 
-    /** SQLite's codes for a file or table that another transaction is writing. */
-    private static final Set<Integer> SQLITE_BUSY = Set.of(5, 6);
+    /** SQLite's code for a statement that it cannot compile, as with a missing table. */
+    private static final int SQLITE_ERROR = 1;
+
+    /** SQL Server's codes for an unknown column or table, and a missing permission on either. */
+    private static final Set<Integer> UNUSABLE_TABLE = Set.of(207, 208, 229, 230);
 
     /** Translates the errors that Spring does not categorize, because their states are not those of standard SQL. */
     static @Nullable DataAccessException translate(String task, @Nullable String sql, SQLException e) {
         String state = String.valueOf(e.getSQLState());
         boolean isSqlServer = state.startsWith("S0");
-        if (isSqlServer && e.getErrorCode() == 208) { // invalid object name
+        if (isSqlServer
+                ? UNUSABLE_TABLE.contains(e.getErrorCode())
+                : e.getSQLState() == null && e.getErrorCode() == SQLITE_ERROR) {
             return new BadSqlGrammarException(task, String.valueOf(sql), e);
         }
         // An update conflict under snapshot isolation, in SQL Server and in Oracle.
@@ -43,14 +46,6 @@ record PlainMarks(JdbcTemplate jdbc, String table) {
         return isConflict
                 ? new CannotAcquireLockException("%s; SQL [%s]; %s".formatted(task, sql, e.getMessage()), e)
                 : null;
-    }
-
-    /** Whether the error says nothing about the table: the connection has broken, or another transaction is writing. */
-    boolean isTemporary(UncategorizedSQLException e) {
-        SQLException cause = e.getSQLException();
-        return (cause != null && cause.getSQLState() == null && SQLITE_BUSY.contains(cause.getErrorCode()))
-                || !Boolean.TRUE.equals(
-                        jdbc.execute((ConnectionCallback<Boolean>) connection -> connection.isValid(1)));
     }
 
     /** @return false if the mark is higher already */

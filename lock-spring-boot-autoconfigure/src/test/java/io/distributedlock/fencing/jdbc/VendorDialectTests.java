@@ -172,6 +172,7 @@ class VendorDialectTests {
     @CsvSource(delimiter = '|', textBlock = """
             S0002 |  208 | Invalid object name 'lock_fence'
             S0005 |  229 | The INSERT permission was denied
+                  |    1 | [SQLITE_ERROR] no such table: lock_fence
             42000 | 1031 | ORA-01031: insufficient privileges
             """)
     void unusableFenceTableIsReportedWithTheServersMessage(String state, int code, String message) {
@@ -183,8 +184,10 @@ class VendorDialectTests {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            08S01 | 0 | Connection reset
-                  | 5 | [SQLITE_BUSY] The database file is locked
+            08S01 |     0 | Connection reset
+            S0002 |  3906 | The database is read-only
+            S0001 | 40501 | The service is currently busy
+                  |     5 | [SQLITE_BUSY] The database file is locked
             """)
     void temporaryFailureIsNoFinding(String state, int code, String message) {
         assertThat(fenceThatFails(state, code, message).findings()).isEmpty();
