@@ -50,6 +50,14 @@ final class RecentReleases {
         reconnected.set(true);
     }
 
+    /** Whether there has been a reconnect, and a release that it may have lost. */
+    boolean areToBeRepeated() {
+        if (reconnected.get() && !isAnyNeeded()) {
+            reconnected.set(false);
+        }
+        return reconnected.get();
+    }
+
     /** @param release gets each claim, and what is left of the time for which its lock stays taken */
     void repeatIfReconnected(BiConsumer<LockClaim, Duration> release) {
         if (reconnected.get() && reconnected.getAndSet(false)) {
