@@ -27,6 +27,7 @@ final class Outage {
     private volatile @Nullable Probe failed;
     private volatile boolean ended;
     private volatile long renewed;
+    private volatile long confirmed;
 
     Outage(long since, long now) {
         this.since = since;
@@ -45,8 +46,16 @@ final class Outage {
 
     void confirm(Probe probe, long now) {
         renew(now);
+        if (failed == null) {
+            confirmed = now;
+        }
         failed = probe;
         verdict.complete(true);
+    }
+
+    /** Whether this confirmed outage was already known at that time. */
+    boolean wasKnownAt(long time) {
+        return time - confirmed >= 0;
     }
 
     /** @return whether this call ended it */

@@ -42,7 +42,8 @@ record OutageLimit(int limit, Outages outages, LocalQueues queues, Failures fail
         boolean isOutage = outage.isUnavailable() && !isBehindHolder;
         if (skips && isOutage) {
             // A call that is already waiting may be behind a holder that keeps its lock, so it keeps its wait time.
-            return waiter.hasEntered() ? null : failures.inOutage(waiter.name(), outage, now);
+            boolean waitedBefore = waiter.hasEntered() && !outage.wasKnownAt(waiter.since());
+            return waitedBefore ? null : failures.inOutage(waiter.name(), outage, now);
         }
         return waiter.holdsALock() || waiter.request().isJobOrElection() || outage.admits(waiter, limit, now)
                 ? null

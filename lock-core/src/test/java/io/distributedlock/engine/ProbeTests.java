@@ -23,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -210,6 +211,21 @@ class ProbeTests extends EngineFixture {
         assertThat(calls).allMatch(ProbeTests::isOutage);
     }
 
+    /** The store has become read-only. */
+    @ParameterizedTest(name = "wait time {0} s")
+    @CsvSource({"10, false", "30, true"})
+    void callThatHasSeenAHolderGoesOnOnlyAfterALeaseTime(int seconds, boolean goesOn) {
+        Lease held = other.acquireAsync(order.leaseTime(ofMinutes(1))).join();
+        backend.line = Line.DOWN;
+        backend.inspecting = failed -> store.inspect(order.name());
+        CompletableFuture<Lease> call = run(order.waitTime(ofSeconds(seconds)));
+
+        time.pass(ofSeconds(seconds));
+
+        held.releaseAsync();
+        assertThat(isOutage(call)).as("%s", failureOf(call)).isEqualTo(goesOn);
+    }
+
     @Test
     void callsBehindAHolderGetTheLockInTurnAfterAShortOutage() {
         Lease held = other.acquireAsync(order.leaseTime(ofMinutes(5))).join();
@@ -305,9 +321,7 @@ class ProbeTests extends EngineFixture {
         time.pass(ofSeconds(1));
         assertThat(waiting).isNotDone();
         held.releaseAsync();
-        time.pass(ofMillis(3_900));
-        assertThat(waiting).isNotDone();
-        time.pass(ofMillis(100));
+        time.pass(ofMillis(500));
 
         assertThat(isOutage(waiting)).isTrue();
     }
