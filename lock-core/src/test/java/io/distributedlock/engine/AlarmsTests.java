@@ -1,7 +1,6 @@
 package io.distributedlock.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.distributedlock.spi.support.Alarms;
 import java.time.Duration;
@@ -38,7 +37,7 @@ class AlarmsTests {
         });
         set(10, "second");
 
-        catchThrowable(() -> time.pass(Duration.ofMillis(10)));
+        time.pass(Duration.ofMillis(10));
         time.pass(Duration.ofMillis(1));
 
         assertThat(rung).containsExactly("second");

@@ -5,7 +5,6 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.distributedlock.Lease;
 import io.distributedlock.LeaseGroup;
@@ -275,7 +274,7 @@ class ProbeTests extends EngineFixture {
         backend.isQueued = name -> {
             throw new OutOfMemoryError("planted");
         };
-        catchThrowable(() -> time.pass(ofSeconds(4)));
+        time.pass(ofSeconds(4));
         backend.isQueued = name -> false;
         backend.line = Line.UP;
         assertThat(isOutage(run(order))).isTrue();

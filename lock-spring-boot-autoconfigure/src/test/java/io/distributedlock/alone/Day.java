@@ -79,7 +79,9 @@ final class Day implements ObservationHandler<ScheduledTaskObservationContext> {
     private void fire(String how, List<Runnable> tasks) {
         ended.clear();
         step(how, () -> {
-            tasks.forEach(task -> catchThrowable(task::run));
+            for (Runnable task : tasks) {
+                Throwable unused = catchThrowable(task::run); // the job's trace has it
+            }
             Trace.eventually(() -> ended.size() == application.jobs.size());
             application.jobs.values().forEach(work -> work.trace.add("hasEnded", ended.contains(work)));
         });

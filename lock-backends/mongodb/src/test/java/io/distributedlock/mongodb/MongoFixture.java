@@ -113,7 +113,7 @@ class MongoFixture implements BackendFixture {
                 .forEach(lock -> {
                     if (!Probes.hasExpired(
                             String.valueOf(lock.get("_id")),
-                            lock.getDate("written").getTime() * 1000,
+                            lock.getDate("written").toInstant().toEpochMilli() * 1000,
                             lock.getString("queue"))) {
                         left.add(lock.toString());
                     }

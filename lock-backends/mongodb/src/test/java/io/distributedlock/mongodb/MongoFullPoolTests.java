@@ -84,10 +84,10 @@ class MongoFullPoolTests {
             mongoDb.pause(0);
             try {
                 for (int query = 0; query < 10; query++) {
-                    DaemonThreads.start(
-                            "query",
-                            () -> catchThrowable(
-                                    () -> client.getDatabase("shop").runCommand(new Document("ping", 1))));
+                    DaemonThreads.start("query", () -> {
+                        Throwable unused =
+                                catchThrowable(() -> client.getDatabase("shop").runCommand(new Document("ping", 1)));
+                    });
                 }
                 for (int call = 0; call < 2; call++) {
                     assertThat(catchThrowableOfType(LockBackendException.class, () -> locks.acquire(order)))

@@ -132,7 +132,7 @@ class RedisHandOffTests extends AbstractRedisTests {
         redis.commands()
                 .zadd(
                         redis.queue("a"),
-                        grant.token(),
+                        (double) grant.token(),
                         QueueMember.of(revived, two.channel).text());
 
         assertThat(two.replay(revived, two.channel).join()).isInstanceOf(AcquireReply.Granted.class);
