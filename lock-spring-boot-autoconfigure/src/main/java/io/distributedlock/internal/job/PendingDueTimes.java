@@ -28,6 +28,9 @@ final class PendingDueTimes {
     /** Grows each time that the scheduler's thread waits in vain for the lock of the oldest due time. */
     private Backoff wait = FIRST_WAIT;
 
+    /** The token of the latest crashed attempt for whose other locks this instance has waited. */
+    private long awaitedAttempt;
+
     PendingDueTimes(JobSpec job, Collection<Due> due) {
         this.job = job;
         times.addAll(due);
@@ -50,6 +53,7 @@ final class PendingDueTimes {
         other.times.stream().filter(due -> due.unrecorded() != null).forEach(times::remove);
         times.addAll(other.times);
         wait = other.waitTime().compareTo(waitTime()) > 0 ? other.wait : wait;
+        awaitedAttempt = Math.max(awaitedAttempt, other.awaitedAttempt);
         while (times.size() > MAX_SIZE) {
             log.warn("{} has been waiting for its lock since {}; that run is dropped", job.method(), first().time());
             times.pollFirst();
@@ -93,6 +97,14 @@ final class PendingDueTimes {
             }
         }
         return false;
+    }
+
+    boolean hasAwaited(long attempt) {
+        return awaitedAttempt == attempt;
+    }
+
+    void awaited(long attempt) {
+        awaitedAttempt = attempt;
     }
 
     /** Records that the scheduler's thread has timed out waiting for the lock. */

@@ -59,6 +59,11 @@ class JobSimulationTests {
     }
 
     @Test
+    void busyInstancesDoNotTakeTurnsAtWaitingForTheLocksOfACrashedRun() {
+        assertThat(Simulation.run(680_003_117, true).violations).isEmpty();
+    }
+
+    @Test
     void theSameSeedGivesTheSameEventfulRun() {
         List<String> history = historyOfSomeSeeds();
 
