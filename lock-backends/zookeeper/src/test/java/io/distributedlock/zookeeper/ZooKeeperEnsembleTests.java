@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
 import io.distributedlock.spi.Renewal;
+import io.distributedlock.testserver.ZooKeeperCluster;
 import io.distributedlock.testserver.ZooKeeperInstances;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.curator.test.InstanceSpec;
-import org.apache.curator.test.TestingCluster;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 @Tag("topologies")
 class ZooKeeperEnsembleTests {
 
-    private static TestingCluster ensemble;
+    private static ZooKeeperCluster ensemble;
 
     private ApplicationClient client;
     private ZooKeeperLockBackend one;
@@ -39,7 +39,7 @@ class ZooKeeperEnsembleTests {
 
     @BeforeAll
     static void startEnsemble() throws Exception {
-        ensemble = new TestingCluster(
+        ensemble = new ZooKeeperCluster(
                 ZooKeeperInstances.create(Map.of()),
                 ZooKeeperInstances.create(Map.of()),
                 ZooKeeperInstances.create(Map.of()));
@@ -53,9 +53,9 @@ class ZooKeeperEnsembleTests {
 
     @BeforeEach
     void connect() throws Exception {
-        client = ApplicationClient.started(ensemble.getConnectString(), "");
+        client = ApplicationClient.started(ensemble.connectString(), "");
         one = new ZooKeeperLockBackend(client.curator(), "/locks", "shop");
-        two = new ZooKeeperLockBackend(ZooKeeperSettings.of(ensemble.getConnectString(), "shop"));
+        two = new ZooKeeperLockBackend(ZooKeeperSettings.of(ensemble.connectString(), "shop"));
         await().ignoreExceptions().until(() -> get(one.check()) != null && get(two.check()) != null);
     }
 
@@ -65,7 +65,7 @@ class ZooKeeperEnsembleTests {
         two.close();
         client.close();
         for (InstanceSpec server : killed) {
-            ZooKeeperInstances.restart(ensemble, server);
+            ensemble.restart(server);
         }
     }
 
@@ -101,9 +101,12 @@ class ZooKeeperEnsembleTests {
     }
 
     private void killServerOf(ApplicationClient client) throws Exception {
-        InstanceSpec connected = ensemble.findConnectionInstance(
-                client.curator().getZookeeperClient().getZooKeeper());
-        ensemble.killServer(connected);
+        String session = client.curator().getZookeeperClient().getZooKeeper().toString();
+        InstanceSpec connected = ensemble.members().stream()
+                .filter(member -> session.matches(".* remoteserver:\\S*:" + member.getPort() + " .*"))
+                .findFirst()
+                .orElseThrow();
+        ensemble.kill(connected);
         killed.add(connected);
     }
 }

@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.testserver.ContendedLock;
+import io.distributedlock.testserver.ZooKeeperCluster;
 import io.distributedlock.testserver.ZooKeeperInstances;
 import java.time.Duration;
 import java.util.Map;
 import org.apache.curator.test.InstanceSpec;
-import org.apache.curator.test.TestingCluster;
 import org.apache.zookeeper.ZooKeeper.States;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,14 +32,14 @@ class ZooKeeperReadOnlyTests {
     @Test
     void aReadOnlyServerIsNamedAndGrantsTheLockOnceItCanWrite() throws Exception {
         System.setProperty(READ_ONLY_MODE, "true");
-        try (TestingCluster ensemble = new TestingCluster(
+        try (ZooKeeperCluster ensemble = new ZooKeeperCluster(
                 ZooKeeperInstances.create(SETTINGS),
                 ZooKeeperInstances.create(SETTINGS),
                 ZooKeeperInstances.create(SETTINGS))) {
             ensemble.start();
-            InstanceSpec[] servers = ensemble.getInstances().toArray(InstanceSpec[]::new);
-            ensemble.killServer(servers[1]);
-            ensemble.killServer(servers[2]);
+            InstanceSpec[] servers = ensemble.members().toArray(InstanceSpec[]::new);
+            ensemble.kill(servers[1]);
+            ensemble.kill(servers[2]);
             try (ApplicationClient client = ApplicationClient.allowingReadOnly("127.0.0.1:" + servers[0].getPort())) {
                 ZooKeeperLockBackend backend = new ZooKeeperLockBackend(client.curator(), "/locks", "shop");
                 LockClaim claim = waitingClaim("a");
@@ -55,7 +55,7 @@ class ZooKeeperReadOnlyTests {
                         .cause()
                         .hasMessageContaining("restore a majority");
 
-                ZooKeeperInstances.restart(ensemble, servers[1]);
+                ensemble.restart(servers[1]);
                 await().atMost(Duration.ofSeconds(30))
                         .ignoreExceptions()
                         .until(() -> get(backend.acquire(claim)).isPresent());
@@ -69,14 +69,13 @@ class ZooKeeperReadOnlyTests {
 
     @Test
     void contendedLockSurvivesAShortLossOfTheQuorum() throws Exception {
-        try (TestingCluster ensemble =
-                new TestingCluster(ZooKeeperInstances.create(SETTINGS), ZooKeeperInstances.create(SETTINGS))) {
+        try (ZooKeeperCluster ensemble =
+                new ZooKeeperCluster(ZooKeeperInstances.create(SETTINGS), ZooKeeperInstances.create(SETTINGS))) {
             ensemble.start();
-            InstanceSpec server = ensemble.getInstances().iterator().next();
-            ZooKeeperSettings settings = ZooKeeperSettings.of(ensemble.getConnectString(), "shop");
+            InstanceSpec server = ensemble.members().iterator().next();
+            ZooKeeperSettings settings = ZooKeeperSettings.of(ensemble.connectString(), "shop");
             try (ContendedLock lock = new ContendedLock(() -> new ZooKeeperLockBackend(settings))) {
-                lock.surviveReadOnlyPhase(
-                        () -> ensemble.killServer(server), () -> ZooKeeperInstances.restart(ensemble, server));
+                lock.surviveReadOnlyPhase(() -> ensemble.kill(server), () -> ensemble.restart(server));
             }
         }
     }

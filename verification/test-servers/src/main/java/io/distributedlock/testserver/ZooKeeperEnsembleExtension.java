@@ -2,7 +2,6 @@ package io.distributedlock.testserver;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,7 +10,6 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.apache.curator.test.InstanceSpec;
-import org.apache.curator.test.TestingCluster;
 import org.jspecify.annotations.Nullable;
 
 /** An ensemble of ZooKeeper servers in this JVM. Each of them can be killed. */
@@ -28,7 +26,7 @@ public final class ZooKeeperEnsembleExtension extends ServerExtension {
     /** A proxy for each member's quorum port, to which followers connect if it is the leader. */
     private final List<TcpProxy> links = new ArrayList<>();
 
-    private @Nullable TestingCluster cluster;
+    private @Nullable ZooKeeperCluster cluster;
 
     /**
      * Creates an ensemble, to be registered in a static field.
@@ -45,7 +43,7 @@ public final class ZooKeeperEnsembleExtension extends ServerExtension {
      * @return the addresses of all members, separated by commas
      */
     public String connectString() {
-        return running().getConnectString();
+        return running().connectString();
     }
 
     /**
@@ -75,7 +73,7 @@ public final class ZooKeeperEnsembleExtension extends ServerExtension {
      * @throws Exception if that fails
      */
     public void kill(int member) throws Exception {
-        running().killServer(spec(member));
+        running().kill(spec(member));
     }
 
     /**
@@ -85,7 +83,7 @@ public final class ZooKeeperEnsembleExtension extends ServerExtension {
      * @throws Exception if that fails
      */
     public void start(int member) throws Exception {
-        ZooKeeperInstances.restart(running(), spec(member));
+        running().restart(spec(member));
     }
 
     /**
@@ -111,7 +109,7 @@ public final class ZooKeeperEnsembleExtension extends ServerExtension {
     @Override
     public void open() throws Exception {
         try {
-            cluster = new TestingCluster(views());
+            cluster = new ZooKeeperCluster(views());
         } catch (NoClassDefFoundError e) {
             throw Unavailable.because("ZooKeeper ensemble", List.of("curator-test is not on the class path"));
         }
@@ -130,7 +128,7 @@ public final class ZooKeeperEnsembleExtension extends ServerExtension {
     }
 
     /** Returns each member's view of the ensemble, in which the others are behind their proxies. */
-    private Map<InstanceSpec, Collection<InstanceSpec>> views() throws IOException {
+    private Map<InstanceSpec, List<InstanceSpec>> views() throws IOException {
         Map<String, Object> configuration = new HashMap<>(ZooKeeperServerExtension.CONFIGURATION);
         configuration.putAll(SYNC_LIMIT);
         List<InstanceSpec> direct = new ArrayList<>();
@@ -152,7 +150,7 @@ public final class ZooKeeperEnsembleExtension extends ServerExtension {
                     configuration,
                     "127.0.0.1"));
         }
-        Map<InstanceSpec, Collection<InstanceSpec>> views = new LinkedHashMap<>();
+        Map<InstanceSpec, List<InstanceSpec>> views = new LinkedHashMap<>();
         for (int i = 0; i < members; i++) {
             List<InstanceSpec> view = new ArrayList<>(linked);
             view.set(i, direct.get(i));
@@ -161,11 +159,11 @@ public final class ZooKeeperEnsembleExtension extends ServerExtension {
         return views;
     }
 
-    private TestingCluster running() {
+    private ZooKeeperCluster running() {
         return Objects.requireNonNull(cluster, "The ensemble of a test exists between beforeAll and afterAll only");
     }
 
     private InstanceSpec spec(int member) {
-        return List.copyOf(running().getInstances()).get(member);
+        return running().members().get(member);
     }
 }

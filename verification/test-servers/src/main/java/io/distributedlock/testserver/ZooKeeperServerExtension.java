@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.apache.curator.test.TestingServer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +34,7 @@ public final class ZooKeeperServerExtension extends ServerExtension {
     private final boolean mayBeShared;
     private @Nullable String connectString;
     private @Nullable String flavour;
-    private @Nullable TestingServer server;
+    private @Nullable ZooKeeperCluster server;
     private @Nullable AutoCloseable container;
 
     private ZooKeeperServerExtension(boolean mayBeShared) {
@@ -86,7 +85,7 @@ public final class ZooKeeperServerExtension extends ServerExtension {
      * @throws Exception if it does not start
      */
     public void start() throws Exception {
-        restart(own("started"));
+        own("started").start();
     }
 
     /**
@@ -95,7 +94,8 @@ public final class ZooKeeperServerExtension extends ServerExtension {
      * @throws Exception if it does not stop
      */
     public void stop() throws Exception {
-        own("stopped").stop();
+        ZooKeeperCluster dedicated = own("stopped");
+        dedicated.members().forEach(dedicated::kill);
     }
 
     /**
@@ -104,13 +104,7 @@ public final class ZooKeeperServerExtension extends ServerExtension {
      * @throws Exception if that fails
      */
     public void restart() throws Exception {
-        restart(own("restarted"));
-    }
-
-    private static void restart(TestingServer server) throws Exception {
-        server.stop();
-        ServerPorts.awaitClosed(server.getPort());
-        server.restart();
+        own("restarted").start();
     }
 
     @Override
@@ -154,9 +148,10 @@ public final class ZooKeeperServerExtension extends ServerExtension {
 
     private boolean isInThisJvm(List<String> reasons) throws Exception {
         try {
-            TestingServer started = new TestingServer(ZooKeeperInstances.create(CONFIGURATION), true);
+            ZooKeeperCluster started = new ZooKeeperCluster(ZooKeeperInstances.create(CONFIGURATION));
             server = started;
-            connectString = "127.0.0.1:" + started.getPort();
+            started.start();
+            connectString = started.connectString();
             flavour = "ZooKeeper in this JVM at " + connectString;
             return true;
         } catch (NoClassDefFoundError e) {
@@ -165,7 +160,7 @@ public final class ZooKeeperServerExtension extends ServerExtension {
         }
     }
 
-    private TestingServer own(String done) {
+    private ZooKeeperCluster own(String done) {
         return Objects.requireNonNull(
                 server, "This ZooKeeper is shared and cannot be " + done + ": register ZooKeeperServerExtension.own()");
     }

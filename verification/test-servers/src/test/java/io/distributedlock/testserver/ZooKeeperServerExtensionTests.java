@@ -1,7 +1,6 @@
 package io.distributedlock.testserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import org.apache.zookeeper.util.ServiceUtils;
 import org.junit.jupiter.api.Test;
@@ -29,8 +28,8 @@ class ZooKeeperServerExtensionTests {
     void failingServerDoesNotEndTheJvm() throws Exception {
         zooKeeper.restart();
 
-        assertThatIllegalStateException()
-                .isThrownBy(() -> ServiceUtils.requestSystemExit(2))
-                .withMessageContaining("exit code 2");
+        ServiceUtils.requestSystemExit(2);
+
+        assertThat(Wire.ask(zooKeeper.connectString(), "srvr")).contains("Mode: standalone");
     }
 }
