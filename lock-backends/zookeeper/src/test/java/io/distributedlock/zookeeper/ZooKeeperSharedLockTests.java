@@ -190,14 +190,21 @@ class ZooKeeperSharedLockTests {
             grant(one, writer);
             int before = server.watches();
 
+            ZooKeeper handle = client.curator().getZookeeperClient().getZooKeeper();
+
             for (int i = 0; i < 5; i++) {
-                assertThat(get(backend.acquire(shared(LOCK).withWaitTime(Duration.ofMillis(50)))))
-                        .isEmpty();
+                LockClaim reader = shared(LOCK);
+                CompletableFuture<Optional<LockGrant>> reads = enter(backend, reader);
+                // A watch that is set after its reader has left stays until the queue's next change.
+                await().until(() -> !WatchersDebug.getChildWatches(handle).isEmpty());
+
+                get(backend.release(reader, Duration.ZERO));
+
+                assertThat(get(reads)).isEmpty();
+                await().untilAsserted(() ->
+                        assertThat(WatchersDebug.getChildWatches(handle)).isEmpty());
             }
 
-            ZooKeeper handle = client.curator().getZookeeperClient().getZooKeeper();
-            await().untilAsserted(() ->
-                    assertThat(WatchersDebug.getChildWatches(handle)).isEmpty());
             assertThat(server.watches()).isEqualTo(before);
             backend.close();
         }
