@@ -34,7 +34,7 @@ final class Outage {
         this.renewed = now;
     }
 
-    /** A suspicion is renewed by each tick of its probe, and a verdict only by another failed probe. */
+    /** A suspicion is renewed by each tick of its probe, and a verdict only by another probe. */
     void renew(long now) {
         renewed = now;
     }

@@ -158,6 +158,8 @@ final class Outages {
             probe.end();
             if (!provesNothing) {
                 outage.confirm(probe, now.nanos());
+            } else if (!outage.isExpired(now.nanos())) {
+                outage.renew(now.nanos()); // or it could expire just before the next probe confirms it
             }
             probe(name, shard, outage);
         }

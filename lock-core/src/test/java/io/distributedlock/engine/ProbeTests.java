@@ -150,6 +150,18 @@ class ProbeTests extends EngineFixture {
     }
 
     @Test
+    void verdictThatHasSurvivedAPauseLastsUntilTheNextProbeHasFailed() {
+        knownOutage(Line.DOWN);
+
+        time.pause(ofSeconds(7));
+
+        for (int i = 0; i < 50; i++) {
+            time.pass(ofMillis(100));
+            assertThat(isOutage(run(order))).isTrue();
+        }
+    }
+
+    @Test
     void lockThatAlwaysFailsIsNoOutageAndLimitsNoOtherLock() {
         backend.onAcquire = claim -> {
             if (claim.name().equals("hot")) {
