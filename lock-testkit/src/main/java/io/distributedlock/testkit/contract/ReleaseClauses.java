@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -75,12 +76,14 @@ abstract class ReleaseClauses extends Clauses {
         CompletableFuture<Optional<LockGrant>> waiting = scene.queue(two, waiter);
         LockClaim next = scene.waitingClaim();
 
+        long since = System.nanoTime();
         CompletableFuture<Boolean> released = one.release(grant.claim(), Duration.ZERO);
         CompletableFuture<Optional<LockGrant>> acquired = scene.send(one, next);
 
         assertThat(scene.resultOf(released)).isTrue();
-        assertThat(scene.resultOf(waiting)).isPresent();
-        assertThat(acquired).isNotDone();
+        scene.whileHeld(
+                scene.inTurn(since, waiting, List.of(acquired)),
+                () -> assertThat(acquired).isNotDone());
         scene.release(two, waiter);
         assertThat(scene.resultOf(acquired)).isPresent();
     }

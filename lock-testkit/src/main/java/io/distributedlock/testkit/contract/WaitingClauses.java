@@ -148,12 +148,14 @@ abstract class WaitingClauses extends Clauses {
             waiting.add(scene.queue(i % 2 == 0 ? one : two, claims.get(i)));
         }
 
+        long since = System.nanoTime();
         scene.release(one, grant.claim());
 
         for (int i = 0; i < 6; i++) {
-            LockGrant next = scene.resultOf(waiting.get(i)).orElseThrow();
             List<CompletableFuture<Optional<LockGrant>>> later = waiting.subList(i + 1, 6);
+            LockGrant next = scene.inTurn(since, waiting.get(i), later);
             scene.whileHeld(next, () -> assertThat(later).noneMatch(CompletableFuture::isDone));
+            since = System.nanoTime();
             scene.release(i % 2 == 0 ? one : two, claims.get(i));
         }
     }
