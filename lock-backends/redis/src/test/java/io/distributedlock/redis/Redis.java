@@ -131,9 +131,9 @@ public final class Redis implements AutoCloseable {
         return counts().scripts();
     }
 
-    /** Returns how often the server ran WAIT. */
-    public long waits() {
-        return Pattern.compile("cmdstat_wait:calls=(\\d+)")
+    /** Returns how often the server ran a command, also within scripts. */
+    public long calls(String command) {
+        return Pattern.compile("cmdstat_" + command + ":calls=(\\d+)")
                 .matcher(commands.info("commandstats"))
                 .results()
                 .mapToLong(line -> Long.parseLong(line.group(1)))

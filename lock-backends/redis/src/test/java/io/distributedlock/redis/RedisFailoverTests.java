@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -146,6 +147,32 @@ class RedisFailoverTests extends AbstractRedisTests {
         service.redirectTo(next.uri.getPort());
 
         await().atMost(TIMEOUT).until(() -> next.commands().exists(redis.keys.lock("released")) == 0);
+    }
+
+    @Test
+    @Tag("timing") // a stall causes further reconnects
+    void manyRepliesAfterAReconnectShareOneWriteThatChecksForThePrimary() {
+        RedisLockBackend backend = closedAfterTheTest(redis.backend());
+        LockClaim released = claim("released", LONG, LONG);
+        held(backend::acquire, released);
+        backend.release(released, Duration.ZERO).join();
+        redis.commands().clientKill(KillArgs.Builder.typeNormal().skipme());
+        Retry.untilReply(() -> backend.inspect("opens the next connection"));
+        long before = redis.calls("del");
+
+        List<CompletableFuture<Optional<LockGrant>>> asked;
+        server.pause();
+        try {
+            asked = IntStream.range(0, 1_000)
+                    .mapToObj(i -> backend.acquire(claim("lock-" + i, LONG, LONG)))
+                    .toList();
+        } finally {
+            server.resume();
+        }
+        asked.forEach(CompletableFuture::join);
+        backend.inspect("follows all writes").join();
+
+        assertThat(redis.calls("del") - before).as("one, and one per ping").isBetween(1L, 20L);
     }
 
     /** Makes the second server a replica of the first, until the test ends. */
