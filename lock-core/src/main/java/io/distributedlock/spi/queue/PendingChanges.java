@@ -150,8 +150,13 @@ final class PendingChanges {
 
     /** Without support for batches, a backend may report a successful write of a renewal's batch as refused. */
     private boolean canShareAWrite(Entry entry) {
-        return entry.steps.stream()
-                .allMatch(backend.supportsBatches() ? PendingStep::canRepeat : PendingStep::isIdempotent);
+        boolean batches = backend.supportsBatches();
+        for (PendingStep<?> step : entry.steps) {
+            if (batches ? !step.canRepeat() : !step.isIdempotent()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private boolean canRenewWithOthers(Entry entry) {
