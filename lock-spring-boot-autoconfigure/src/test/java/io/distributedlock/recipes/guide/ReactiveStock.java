@@ -2,6 +2,7 @@ package io.distributedlock.recipes.guide;
 
 import io.distributedlock.LockManager;
 import io.distributedlock.annotation.DistributedLock;
+import io.distributedlock.fencing.Fence;
 import io.distributedlock.fencing.FencingToken;
 import io.distributedlock.fencing.StaleTokenException;
 import java.util.List;
@@ -15,13 +16,17 @@ public class ReactiveStock {
 
     private final DatabaseClient database;
     private final LockManager locks;
-    private final int epoch;
 
-    public ReactiveStock(DatabaseClient database, LockManager locks, @Value("${lock.fencing.epoch:0}") int epoch) {
+    public ReactiveStock(DatabaseClient database, LockManager locks) {
         this.database = database;
         this.locks = locks;
-        this.epoch = epoch;
     }
+
+    @Value("${lock.fencing.epoch:0}")
+    int epoch;
+
+    @Value("${lock.namespace:${spring.application.name:default}}")
+    String namespace;
 
     @Transactional
     @DistributedLock("stock:#{#sku}")
@@ -30,15 +35,16 @@ public class ReactiveStock {
     }
 
     private Mono<Void> enterFence(String lock) {
+        String resource = Fence.resourceOf(namespace, lock);
         FencingToken token = FencingToken.of(locks.current(lock).orElseThrow(), epoch);
         return database.sql("""
                         insert into lock_fence as mark values ($1, $2, $3, current_timestamp)
                         on conflict (resource) do update set token = $2, holder = $3, touched = current_timestamp
                         where mark.token < $2 or (mark.token = $2 and mark.holder = $3)""")
-                .bindValues(List.of(lock, token.value(), token.holder()))
+                .bindValues(List.of(resource, token.value(), token.holder()))
                 .fetch()
                 .rowsUpdated()
-                .flatMap(rows -> rows == 0 ? Mono.error(new StaleTokenException(lock, token)) : Mono.empty());
+                .flatMap(rows -> rows == 0 ? Mono.error(new StaleTokenException(resource, token)) : Mono.empty());
     }
 
     /** Loses an update if two holders overlap. */
