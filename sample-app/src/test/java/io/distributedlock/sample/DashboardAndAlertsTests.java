@@ -111,8 +111,37 @@ class DashboardAndAlertsTests {
 
     @Test
     void alertsFireOnTheirConditions() throws Exception {
-        Process promtool = new ProcessBuilder("promtool", "test", "rules", "alerts-test.yml")
-                .directory(OPERATIONS.toFile())
+        assertPasses(OPERATIONS, "alerts-test.yml");
+    }
+
+    @Test
+    void panelsOfWaitTimesExcludeStandbys() throws Exception {
+        List<String> queries = dashboardQueries().stream()
+                .filter(query -> query.contains("lock_acquire_seconds_sum") || query.contains("acquire_seconds_max"))
+                .toList();
+        assertThat(queries).hasSize(2);
+        Files.writeString(directory.resolve("panels.yml"), """
+                tests:
+                - interval: 1s
+                  input_series:
+                  - {series: 'lock_acquire_seconds_count{job="a",lock_name="stock",outcome="acquired"}', values: 0+1x60}
+                  - {series: 'lock_acquire_seconds_sum{job="a",lock_name="stock",outcome="acquired"}', values: 0+2x60}
+                  - {series: 'lock_acquire_seconds_max{job="a",lock_name="stock",outcome="acquired"}', values: 2+0x60}
+                  - {series: 'lock_acquire_seconds_count{job="a",lock_name="job",outcome="acquired"}', values: 0+1x60}
+                  - {series: 'lock_acquire_seconds_sum{job="a",lock_name="job",outcome="acquired"}', values: 0+32x60}
+                  - {series: 'lock_acquire_seconds_max{job="a",lock_name="job",outcome="acquired"}', values: 32+0x60}
+                  - {series: 'lock_standby_total{job="a",lock_name="job"}', values: 0+1x60}
+                  promql_expr_test:
+                  - {expr: 'max(%s)', eval_time: 1m, exp_samples: [{value: 2}]}
+                  - {expr: 'max(%s)', eval_time: 1m, exp_samples: [{value: 2}]}
+                """.formatted(queries.get(0), queries.get(1)));
+
+        assertPasses(directory, "panels.yml");
+    }
+
+    private static void assertPasses(Path folder, String tests) throws Exception {
+        Process promtool = new ProcessBuilder("promtool", "test", "rules", tests)
+                .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .start();
         String output = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
