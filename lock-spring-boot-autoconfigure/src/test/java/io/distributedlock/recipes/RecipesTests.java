@@ -51,6 +51,21 @@ class RecipesTests {
     }
 
     @Test
+    void takenLockSkipsThePreview() {
+        application(
+                (context, locks) -> {
+                    Recipes.Previews previews = context.getBean(Recipes.Previews.class);
+                    try (Lease first = Locking.anotherHolderOf("preview:a", locks)) {
+                        assertThat(first.isHeld()).isTrue();
+                        previews.render("a");
+                        previews.render("b");
+                    }
+                    assertThat(previews.rendered()).containsExactly("b");
+                },
+                Recipes.Previews.class);
+    }
+
+    @Test
     void takenLockReturnsTheCachedPrice() {
         application(
                 (context, locks) -> {

@@ -30,6 +30,20 @@ public final class Recipes {
         }
     }
 
+    public static class Previews {
+
+        private final List<String> rendered = new CopyOnWriteArrayList<>();
+
+        @DistributedLock(name = "preview:#{#file}", waitTime = "0", onContention = OnContention.SKIP)
+        public void render(String file) {
+            rendered.add(file);
+        }
+
+        public List<String> rendered() {
+            return rendered;
+        }
+    }
+
     public static class Digests {
 
         private final List<String> sent = new CopyOnWriteArrayList<>();
