@@ -76,13 +76,13 @@ abstract class ReleaseClauses extends Clauses {
         CompletableFuture<Optional<LockGrant>> waiting = scene.queue(two, waiter);
         LockClaim next = scene.waitingClaim();
 
-        long since = System.nanoTime();
+        scene.watchForStalls();
         CompletableFuture<Boolean> released = one.release(grant.claim(), Duration.ZERO);
         CompletableFuture<Optional<LockGrant>> acquired = scene.send(one, next);
 
         assertThat(scene.resultOf(released)).isTrue();
         scene.whileHeld(
-                scene.inTurn(since, waiting, List.of(acquired)),
+                scene.inTurn(waiting, List.of(acquired)),
                 () -> assertThat(acquired).isNotDone());
         scene.release(two, waiter);
         assertThat(scene.resultOf(acquired)).isPresent();

@@ -148,14 +148,13 @@ abstract class WaitingClauses extends Clauses {
             waiting.add(scene.queue(i % 2 == 0 ? one : two, claims.get(i)));
         }
 
-        long since = System.nanoTime();
+        scene.watchForStalls();
         scene.release(one, grant.claim());
 
         for (int i = 0; i < 6; i++) {
             List<CompletableFuture<Optional<LockGrant>>> later = waiting.subList(i + 1, 6);
-            LockGrant next = scene.inTurn(since, waiting.get(i), later);
+            LockGrant next = scene.inTurn(waiting.get(i), later);
             scene.whileHeld(next, () -> assertThat(later).noneMatch(CompletableFuture::isDone));
-            since = System.nanoTime();
             scene.release(i % 2 == 0 ? one : two, claims.get(i));
         }
     }

@@ -1,0 +1,35 @@
+package io.distributedlock.testkit.contract;
+
+import io.distributedlock.spi.support.DaemonThreads;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Measures for how long this JVM did not run, which tells a stalled machine from a slow backend. */
+final class StallWatch implements AutoCloseable {
+
+    private static final Duration TICK = Duration.ofMillis(50);
+
+    private final long start = System.nanoTime();
+    private final AtomicLong ticks = new AtomicLong();
+    private final Thread ticker = DaemonThreads.start("contract-stall-watch", this::tick);
+
+    private void tick() {
+        try {
+            while (true) {
+                Thread.sleep(TICK.toMillis());
+                ticks.incrementAndGet();
+            }
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    Duration stalled() {
+        return Duration.ofNanos(System.nanoTime() - start).minus(TICK.multipliedBy(ticks.get()));
+    }
+
+    @Override
+    public void close() {
+        ticker.interrupt();
+    }
+}
