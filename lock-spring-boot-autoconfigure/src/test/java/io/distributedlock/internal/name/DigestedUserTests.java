@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.hibernate.collection.spi.PersistentBag;
 import org.hibernate.proxy.HibernateProxy;
@@ -52,10 +53,10 @@ class DigestedUserTests {
     static class Account implements UserDetails {
 
         final String username;
-        String tenant;
+        Object tenant;
         Object other;
 
-        Account(String username, String tenant, Object other) {
+        Account(String username, Object tenant, Object other) {
             this.username = username;
             this.tenant = tenant;
             this.other = other;
@@ -184,6 +185,70 @@ class DigestedUserTests {
     }
 
     @Test
+    void signedInUserKeepsItsLockWhenTheFirstRequestHasChangedIt() {
+        Account before = new Account("ann", "acme", 100);
+        Account after = new Account("ann", "acme", 90);
+
+        with(api -> {
+            assertThat(api.order(before, request)).isEqualTo(api.order(after, request));
+            assertThat(api.pay(signedIn(before), request)).isEqualTo(api.pay(signedIn(after), request));
+            assertThat(api.order(new Account("ann", null, 100), request)).isEqualTo(api.pay("ann", request));
+        });
+    }
+
+    @Test
+    void principalsWhoseIdsLookLikeTimestampsDiffer() {
+        with(api -> assertThat(api.pay(signedIn(new Wrapper(1_700_000_000_001L)), request))
+                .isNotEqualTo(api.pay(signedIn(new Wrapper(1_700_000_000_002L)), request)));
+    }
+
+    static class Detached {
+
+        @Override
+        public String toString() {
+            throw new IllegalStateException("no session");
+        }
+    }
+
+    @Test
+    void authenticationWithItsOwnNameNeedsNoTextOfItsPrincipal() {
+        @SuppressWarnings("serial")
+        Principal token = new UsernamePasswordAuthenticationToken(new Detached(), null) {
+            @Override
+            public String getName() {
+                return "ann";
+            }
+        };
+
+        with(api -> assertThat(api.pay(token, request)).isEqualTo(api.pay("ann", request)));
+    }
+
+    record Role(String name, List<Account> members) {}
+
+    @Test
+    void usersAndRolesThatReferToEachOtherAreNotFollowedAlongEveryPath() {
+        AtomicInteger visits = new AtomicInteger();
+        List<Account> members = new ArrayList<>();
+        List<Role> roles = List.of(new Role("a", members), new Role("b", new ArrayList<>()));
+        for (int i = 0; i < 8; i++) {
+            members.add(new Account("user " + i, "acme", new ArrayList<>(roles)) {
+                private static final long serialVersionUID = 1L;
+
+                @Override
+                public String getUsername() {
+                    visits.incrementAndGet();
+                    return super.getUsername();
+                }
+            });
+        }
+        roles.get(1).members().addAll(members);
+
+        with(api -> api.save(new Account("ann", "acme", roles), request));
+
+        assertThat(visits).hasValueLessThanOrEqualTo(members.size());
+    }
+
+    @Test
     void userWhoseNameIsEnoughHasTheTextOfThatName() {
         UserDetails ann = User.withUsername("ann").password("secret").build();
         Account onlyAName = new Account("ann", null, null);
@@ -213,9 +278,9 @@ class DigestedUserTests {
         Account entity = new Account("ann", "acme", null);
 
         with(api -> {
-            String lock = api.order(entity, request);
+            String lock = api.pay(entity, request);
             entity.other = new PersistentBag<>(); // reading it would throw
-            assertThat(api.order(entity, request)).isEqualTo(lock);
+            assertThat(api.pay(entity, request)).isEqualTo(lock);
 
             entity.other = new ArrayList<>(List.of(new Address("Bonn", entity)));
             String inBonn = api.save(entity, request);
@@ -295,9 +360,9 @@ class DigestedUserTests {
 
     @Test
     void lazyReferenceCountsByItsIdentifier() {
-        with(api -> assertThat(api.order(new Account("admin", null, proxyOf(1)), request))
-                .isEqualTo(api.order(new Account("admin", null, proxyOf(1)), request))
-                .isNotEqualTo(api.order(new Account("admin", null, proxyOf(2)), request)));
+        with(api -> assertThat(api.order(new Account("admin", proxyOf(1), null), request))
+                .isEqualTo(api.order(new Account("admin", proxyOf(1), null), request))
+                .isNotEqualTo(api.order(new Account("admin", proxyOf(2), null), request)));
     }
 
     private static HibernateProxy proxyOf(long id) {
@@ -321,9 +386,9 @@ class DigestedUserTests {
 
     @Test
     void viewOfALazyCollectionDoesNotFailTheCall() {
-        with(api -> assertThat(api.order(
+        with(api -> assertThat(api.pay(
                         new Account("ann", "acme", Collections.unmodifiableList(new PersistentBag<>())), request))
-                .isEqualTo(api.order(new Account("ann", "acme", null), request)));
+                .isEqualTo(api.pay(new Account("ann", "acme", null), request)));
     }
 
     @Test
