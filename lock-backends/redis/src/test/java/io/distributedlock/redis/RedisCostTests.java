@@ -182,7 +182,7 @@ class RedisCostTests extends AbstractRedisTests {
     @Test
     void aRenewalIsOneRequestForTwoHundredLeases() {
         List<LockGrant> grants = IntStream.range(0, 450)
-                .mapToObj(i -> held(one::acquire, claim("lock-" + i, LONG, Duration.ZERO)))
+                .mapToObj(i -> held(one::acquire, claim("lock-" + i, LONG, LONG)))
                 .toList();
         RedisCommandCounts before = redis.counts();
 

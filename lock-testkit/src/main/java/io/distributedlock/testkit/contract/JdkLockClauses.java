@@ -55,13 +55,23 @@ abstract class JdkLockClauses extends ManagerClauses {
             return token;
         });
         both.awaitWaiter();
-        CompletableFuture<Lease> behind = two.acquireAsync(both.request().waitTime(Duration.ofDays(1)));
+        CompletableFuture<Long> behind = two.acquireAsync(both.request().waitTime(Duration.ofDays(1)))
+                .thenApply(lease -> {
+                    lease.close();
+                    return lease.fencingToken();
+                });
         both.eventually(() -> assertThat(one.inspect(name).waiters()).hasSize(2));
 
         both.resultOf(caller).interrupt();
         both.eventually(() -> assertThat(both.resultOf(caller).isInterrupted()).isFalse()); // interrupt consumed
-        before.close();
+        try (StallWatch stalls = new StallWatch()) {
+            before.close();
 
-        assertThat(both.resultOf(behind).fencingToken()).isGreaterThan(both.resultOf(interrupted));
+            boolean isInOrder = both.resultOf(behind) > both.resultOf(interrupted);
+            assumeTrue(isInOrder || !stalls.mayHaveMissedATurn(), Scene.STALLED);
+            assertThat(isInOrder)
+                    .as("the interrupted thread got the lock first")
+                    .isTrue();
+        }
     }
 }

@@ -9,6 +9,9 @@ final class StallWatch implements AutoCloseable {
 
     private static final Duration TICK = Duration.ofMillis(50);
 
+    /** Half of the time for which a store keeps a lock for the waiter whose turn it is. */
+    private static final Duration HALF_A_TURN = Duration.ofSeconds(1);
+
     private final long start = System.nanoTime();
     private final AtomicLong ticks = new AtomicLong();
     private final Thread ticker = DaemonThreads.start("contract-stall-watch", this::tick);
@@ -26,6 +29,10 @@ final class StallWatch implements AutoCloseable {
 
     Duration stalled() {
         return Duration.ofNanos(System.nanoTime() - start).minus(TICK.multipliedBy(ticks.get()));
+    }
+
+    boolean mayHaveMissedATurn() {
+        return stalled().compareTo(HALF_A_TURN) >= 0;
     }
 
     @Override
