@@ -149,6 +149,31 @@ class RedisFailoverTests extends AbstractRedisTests {
         await().atMost(TIMEOUT).until(() -> next.commands().exists(redis.keys.lock("released")) == 0);
     }
 
+    /** The engine's release names the call's whole wait time, and its queue entry what was left of that. */
+    @Test
+    @Tag("faults")
+    void repeatedReleaseRemovesAQueueEntryWithAShorterWaitTime() throws Exception {
+        TcpProxy service = closedAfterTheTest(new TcpProxy(redis.uri.getPort()));
+        Redis next = replica();
+        RedisLockBackend other = closedAfterTheTest(redis.backend());
+        RedisLockBackend backend = closedAfterTheTest(redis.backend(RedisURI.create("127.0.0.1", service.port())));
+        LockClaim first = claim("a", Duration.ofHours(1), Duration.ZERO);
+        LockClaim second = claim("a", Duration.ofHours(1), Duration.ofHours(1));
+        held(other::acquire, first);
+        var granted = queued(backend::acquire, second.withWaitTime(Duration.ofMinutes(59)));
+        await().until(() -> next.commands().exists(redis.queue("a")) == 1);
+        next.commands().replicaofNoOne();
+        other.release(first, Duration.ZERO).join();
+        assertThat(granted.join()).isPresent();
+        backend.release(second, Duration.ZERO).join();
+
+        redis.follow(next);
+        service.redirectTo(next.uri.getPort());
+        Retry.untilReply(() -> backend.acquire(claim("b", LONG, Duration.ZERO)));
+
+        await().atMost(TIMEOUT).until(() -> next.commands().exists(redis.queue("a")) == 0);
+    }
+
     @Test
     @Tag("timing") // a stall causes further reconnects
     void manyRepliesAfterAReconnectShareOneWriteThatChecksForThePrimary() {

@@ -21,9 +21,11 @@ else
   had = ends ~= nil
   if not had then
     -- Rare: a lost lease, or a claim that its client no longer tracks.
-    local entries = queuedClaim ~= '' and {queuedClaim} or redis.call('zrange', queue, 0, -1)
-    for _, entry in ipairs(entries) do
-      if string.find(entry, mine, 1, true) == 1 then redis.call('zrem', queue, entry) end
+    -- A release that is repeated after a failover may name another wait time than its entry, which is near the head.
+    if queuedClaim == '' or redis.call('zrem', queue, queuedClaim) == 0 then
+      for _, entry in ipairs(redis.call('zrange', queue, 0, queuedClaim == '' and -1 or 15)) do
+        if string.find(entry, mine, 1, true) == 1 then redis.call('zrem', queue, entry) end
+      end
     end
   end
   if not value or isSharedLock() then turn, from = advance() end
