@@ -32,10 +32,8 @@ import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockMultipartFile;
 import org.springframework.mock.web.MockMultipartHttpServletRequest;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
-import org.springframework.security.core.Authentication;
 import org.springframework.security.core.GrantedAuthority;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
-import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.core.userdetails.User;
 import org.springframework.security.core.userdetails.UserDetails;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -266,11 +264,18 @@ class DigestedUserTests {
         });
     }
 
-    /** The text is the first half of the SHA-256 of {@code l(p3:anno(6:tenant4:acme8:username3:ann)-)}. */
+    /**
+     * The texts are the first halves of the SHA-256 of {@code l(p3:anno(6:tenant4:acme8:username3:ann)-)} and
+     * {@code l(p3:anno(6:tenant4:acme)-)}.
+     */
     @Test
     void textOfAnApplicationsUserNeverChanges() {
-        with(api -> assertThat(api.pay(new Account("ann", "acme", null), request))
-                .isEqualTo("d4884b77b28e1e384d4bb128cf494766"));
+        Account ann = new Account("ann", "acme", null);
+
+        with(api -> {
+            assertThat(api.save(ann, request)).isEqualTo("d4884b77b28e1e384d4bb128cf494766");
+            assertThat(api.pay(ann, request)).isEqualTo("caea34f518a85bf01eb33d39c765cf13");
+        });
     }
 
     @Test
@@ -278,9 +283,9 @@ class DigestedUserTests {
         Account entity = new Account("ann", "acme", null);
 
         with(api -> {
-            String lock = api.pay(entity, request);
+            String lock = api.save(entity, request);
             entity.other = new PersistentBag<>(); // reading it would throw
-            assertThat(api.pay(entity, request)).isEqualTo(lock);
+            assertThat(api.save(entity, request)).isEqualTo(lock);
 
             entity.other = new ArrayList<>(List.of(new Address("Bonn", entity)));
             String inBonn = api.save(entity, request);
@@ -386,28 +391,29 @@ class DigestedUserTests {
 
     @Test
     void viewOfALazyCollectionDoesNotFailTheCall() {
-        with(api -> assertThat(api.pay(
+        with(api -> assertThat(api.save(
                         new Account("ann", "acme", Collections.unmodifiableList(new PersistentBag<>())), request))
-                .isEqualTo(api.pay(new Account("ann", "acme", null), request)));
+                .isEqualTo(api.save(new Account("ann", "acme", null), request)));
     }
 
+    /** In reactive code, the thread has no security context that could tell who is signed in. */
     @Test
-    void signedInUserIsRecognizedWithoutAnAnnotation() {
+    void userThatIsNotDeclaredAsSubmittedMayBeTheSender() {
         with(api -> {
-            List<String> locks = new ArrayList<>();
-            for (Customer loaded :
-                    List.of(new Customer("salt 1", Instant.EPOCH), new Customer("salt 2", Instant.MAX))) {
-                SecurityContextHolder.getContext().setAuthentication((Authentication) signedIn(loaded));
-                try {
-                    locks.add(api.pay(loaded, request));
-                } finally {
-                    SecurityContextHolder.clearContext();
-                }
-            }
-
-            assertThat(locks.get(0)).isEqualTo(locks.get(1));
-            assertThat(api.pay(new Customer("old", null), request))
-                    .isNotEqualTo(api.pay(new Customer("new", null), request));
+            assertThat(api.pay(new Customer("salt 1", 100), request))
+                    .isEqualTo(api.pay(new Customer("salt 2", 90), request));
+            assertThat(api.save(new Customer("old", null), request))
+                    .isNotEqualTo(api.save(new Customer("new", null), request));
         });
+    }
+
+    record Tenant(long id, int credits) {}
+
+    @Test
+    void tenantCountsByItsIdWhetherItIsLoadedOrNot() {
+        with(api -> assertThat(api.order(new Account("ann", new Tenant(1, 100), null), request))
+                .isEqualTo(api.order(new Account("ann", new Tenant(1, 90), null), request))
+                .isEqualTo(api.order(new Account("ann", proxyOf(1), null), request))
+                .isNotEqualTo(api.order(new Account("ann", new Tenant(2, 100), null), request)));
     }
 }
