@@ -66,6 +66,7 @@ class InnerLocksTests extends JobFixture {
                 DUE,
                 () -> remaining.complete(two.engine.current(JOB).orElseThrow().remaining()));
 
+        await().until(remaining::isDone);
         assertThat(remaining.join()).isBetween(Duration.ofMinutes(24), Duration.ofMinutes(25));
         assertThat(two.sleptNanos).hasValue(Duration.ofMinutes(24).toNanos());
     }
@@ -111,6 +112,18 @@ class InnerLocksTests extends JobFixture {
 
         assertThat(third.sleptNanos).hasValue(Duration.ofSeconds(6).toNanos());
         assertThat(runs).containsExactly("dying");
+    }
+
+    @Test
+    void firingThatFindsTheLockFreeDoesNotWaitOnTheSchedulersThread() {
+        die(DUE, dying -> {});
+        List<Thread> sleeping = new CopyOnWriteArrayList<>();
+        two.whileSleeping = () -> sleeping.add(Thread.currentThread());
+
+        two.runAt(DUE.plusSeconds(60));
+
+        awaitRuns("dying", "two");
+        assertThat(sleeping).isNotEmpty().doesNotContain(Thread.currentThread());
     }
 
     @Test
