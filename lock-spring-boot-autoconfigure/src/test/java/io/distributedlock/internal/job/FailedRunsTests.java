@@ -129,7 +129,7 @@ class FailedRunsTests extends JobFixture {
         two.runAt(DUE.minusSeconds(60));
         one.runAt(DUE, () -> {
             one.engine.forceRelease(JOB);
-            two.takeOverAt(DUE.plusSeconds(60));
+            two.runAt(DUE.plusSeconds(60));
             assertThat(two.last().missed()).containsExactly(new Missed(DUE, DUE));
         });
 

@@ -9,6 +9,7 @@ import io.distributedlock.LockRequest;
 import io.distributedlock.Locking;
 import io.distributedlock.job.JobRecord.Outcome;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -35,11 +36,17 @@ class InnerLocksTests extends JobFixture {
         });
     }
 
+    private void standByAt(Instant time, Work work) {
+        holdByADeadInstance();
+        two.runAt(time, work);
+        endTheDeadLease();
+    }
+
     @Test
     void takeoverStartsWhenTheInnerLocksHaveExpired() {
         die(DUE, dying -> holdInnerLockFor(Duration.ofSeconds(5)));
 
-        two.runAt(DUE.plusSeconds(10), this::workUnlessInnerLockIsTaken);
+        standByAt(DUE.plusSeconds(10), this::workUnlessInnerLockIsTaken);
 
         awaitRuns("dying", "two", "work");
         nobodyWaits();
@@ -51,7 +58,7 @@ class InnerLocksTests extends JobFixture {
         lock = lock.leaseTime(Duration.ofSeconds(60));
         die(DUE, dying -> holdInnerLockFor(Duration.ofSeconds(20)));
 
-        two.runAt(DUE.plusSeconds(60), this::workUnlessInnerLockIsTaken);
+        standByAt(DUE.plusSeconds(60), this::workUnlessInnerLockIsTaken);
 
         awaitRuns("dying", "two", "work");
     }
@@ -62,7 +69,7 @@ class InnerLocksTests extends JobFixture {
         die(DUE, dying -> {});
         CompletableFuture<Duration> remaining = new CompletableFuture<>();
 
-        two.runAt(
+        standByAt(
                 DUE,
                 () -> remaining.complete(two.engine.current(JOB).orElseThrow().remaining()));
 
@@ -76,7 +83,7 @@ class InnerLocksTests extends JobFixture {
         die(DUE, dying -> {});
         two.whileSleeping = () -> two.isStopping = true;
 
-        two.runAt(DUE);
+        standByAt(DUE, () -> {});
         await().until(() -> two.isStopping);
         one.runAt(DUE);
 
@@ -91,10 +98,20 @@ class InnerLocksTests extends JobFixture {
                     throw new IllegalStateException("interrupted by the shutdown");
                 }));
 
-        two.runAt(DUE);
+        standByAt(DUE, () -> {});
+
+        awaitRuns("one", "two");
+        assertThat(two.sleptNanos).hasValue(0);
+    }
+
+    /** A wait would stop all tasks of the scheduler, and a standby would repeat an aspect's calls for other tenants. */
+    @Test
+    void firingThatFindsTheLockFreeStartsImmediately() {
+        die(DUE, dying -> {});
+
         two.runAt(DUE.plusSeconds(60));
 
-        assertThat(runs).containsExactly("one", "two", "two");
+        assertThat(runs).containsExactly("dying", "two");
         assertThat(two.sleptNanos).hasValue(0);
     }
 
@@ -112,18 +129,6 @@ class InnerLocksTests extends JobFixture {
 
         assertThat(third.sleptNanos).hasValue(Duration.ofSeconds(6).toNanos());
         assertThat(runs).containsExactly("dying");
-    }
-
-    @Test
-    void firingThatFindsTheLockFreeDoesNotWaitOnTheSchedulersThread() {
-        die(DUE, dying -> {});
-        List<Thread> sleeping = new CopyOnWriteArrayList<>();
-        two.whileSleeping = () -> sleeping.add(Thread.currentThread());
-
-        two.runAt(DUE.plusSeconds(60));
-
-        awaitRuns("dying", "two");
-        assertThat(sleeping).isNotEmpty().doesNotContain(Thread.currentThread());
     }
 
     @Test

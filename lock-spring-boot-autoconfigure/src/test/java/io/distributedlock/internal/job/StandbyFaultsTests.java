@@ -125,9 +125,7 @@ class StandbyFaultsTests extends JobFixture {
         }
         rejectsNextWrite.add(endNote);
 
-        assertThatIllegalStateException()
-                .isThrownBy(() -> standby.takeOverAt(DUE))
-                .withMessageContaining("started 3 times");
+        assertThatIllegalStateException().isThrownBy(() -> standby.runAt(DUE)).withMessageContaining("started 3 times");
 
         await().atMost(Duration.ofSeconds(30)).until(() -> one.record().isPresent());
         assertThat(rejectsNextWrite).isEmpty();
