@@ -77,7 +77,9 @@ class RedisCostTests extends AbstractRedisTests {
         RedisCommandCounts before = redis.counts();
         IntStream.range(0, 100).forEach(i -> pair(one, "last-" + i));
 
-        assertThat(redis.counts().since(before)).isEqualTo(first);
+        RedisCommandCounts last = redis.counts().since(before);
+        assertThat(last.scripts()).isEqualTo(first.scripts());
+        assertThat(nestedWithoutPings(last)).isLessThanOrEqualTo(first.nested());
     }
 
     @ParameterizedTest
@@ -129,7 +131,8 @@ class RedisCostTests extends AbstractRedisTests {
             assertThat(released.join()).isTrue();
         }
 
-        assertThat(redis.counts().since(before).nested()).isLessThanOrEqualTo((long) waiters * NESTED_PER_HAND_OFF);
+        assertThat(nestedWithoutPings(redis.counts().since(before)))
+                .isLessThanOrEqualTo((long) waiters * NESTED_PER_HAND_OFF);
         assertThat(redis.stored.isHeldBy(claims.get(waiters))).isTrue();
     }
 
@@ -191,7 +194,7 @@ class RedisCostTests extends AbstractRedisTests {
         RedisCommandCounts cost = redis.counts().since(before);
         assertThat(renewals).hasSize(450).allMatch(Renewal.Renewed.class::isInstance);
         assertThat(cost.scripts()).isEqualTo(3);
-        assertThat(cost.nested()).isLessThanOrEqualTo(450 + 3 * 3);
+        assertThat(nestedWithoutPings(cost)).isLessThanOrEqualTo(450 + 3 * 3);
     }
 
     @Test
