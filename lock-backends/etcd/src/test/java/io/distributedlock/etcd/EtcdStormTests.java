@@ -26,9 +26,6 @@ class EtcdStormTests {
         /** @param arguments comma-separated URLs, namespace */
         public static void main(String[] arguments) throws Exception {
             ClientBuilder client = Client.builder().endpoints(arguments[0].split(",", -1));
-            if (StormProcess.isReleasedVersion()) {
-                client.interceptor(new NoOrphanSearch());
-            }
             StormProcess.run(new EtcdLockBackend(client, "/locks", arguments[1], SESSION));
         }
 
@@ -70,15 +67,13 @@ class EtcdStormTests {
 
         @Override
         public Store store() {
-            return at(etcd.urls())
-                    .withoutReleasedVersion() // without its search, it keeps the orphans of a crash
-                    .withFault("crash of the leader", () -> {
-                        int leader = await().atMost(Duration.ofMinutes(1))
-                                .until(etcd::leader, OptionalInt::isPresent)
-                                .orElseThrow();
-                        etcd.kill(leader);
-                        etcd.start(leader);
-                    });
+            return at(etcd.urls()).withFault("crash of the leader", () -> {
+                int leader = await().atMost(Duration.ofMinutes(1))
+                        .until(etcd::leader, OptionalInt::isPresent)
+                        .orElseThrow();
+                etcd.kill(leader);
+                etcd.start(leader);
+            });
         }
     }
 }

@@ -87,7 +87,7 @@ public final class ChildJvm implements AutoCloseable {
 
     /**
      * Starts a JVM that runs another version of the library, if the property {@code lock.released} names a folder with
-     * its jars. Their classes shadow this build's, except for its test support. The child inherits the property.
+     * its jars. Their classes shadow this build's, except for its test support.
      *
      * @param main the class to run
      * @param arguments the arguments of its {@code main}
@@ -95,9 +95,7 @@ public final class ChildJvm implements AutoCloseable {
      * @throws IOException if it cannot be started
      */
     public static ChildJvm startReleased(Class<?> main, String... arguments) throws IOException {
-        List<String> options = new ArrayList<>(SMALL);
-        options.add("-Dlock.released=" + System.getProperty("lock.released", ""));
-        return start(List.of(), options, released() + classPath(), main, arguments);
+        return start(List.of(), SMALL, released() + classPath(), main, arguments);
     }
 
     private static String released() throws IOException {

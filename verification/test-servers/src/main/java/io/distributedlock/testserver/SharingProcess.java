@@ -100,10 +100,6 @@ public final class SharingProcess {
     /** For each line with a token and a text: reads the note with that token, and tries to replace it. */
     private void exchangeNotes(BufferedReader test) throws Exception {
         String lock = test.readLine();
-        // The released version cannot write a note in a ZooKeeper namespace that never had a lock.
-        LockClaim first = Kind.EXCLUSIVE.claim(lock, LONG);
-        isGranted(first);
-        release(first);
         for (String line = test.readLine(); line != null; line = test.readLine()) {
             String[] request = line.split(" ", 2);
             long token = Long.parseLong(request[0]);

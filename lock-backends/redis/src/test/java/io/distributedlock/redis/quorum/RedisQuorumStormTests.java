@@ -39,7 +39,6 @@ class RedisQuorumStormTests implements StormTests {
             return Store.of(() -> leftovers(first), String.join(",", SERVERS.uris()), first.namespace)
                     .withoutNotes()
                     .withoutQueue()
-                    .withoutReleasedVersion() // it can withdraw a granted lock after a failed request
                     .withFault("restart without data", this::restartNext);
         }
     }

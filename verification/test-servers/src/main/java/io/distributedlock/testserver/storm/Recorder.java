@@ -17,13 +17,10 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Recorder {
 
     private final OutputStream file;
-    private final boolean trustsRemaining;
     private final AtomicLong ids = new AtomicLong();
 
-    /** @param trustsRemaining if {@code false}, a hold ends when it was last seen to be held */
-    Recorder(String file, boolean trustsRemaining) throws IOException {
+    Recorder(String file) throws IOException {
         this.file = new FileOutputStream(file); // unlike a channel, it stays open when a thread is interrupted
-        this.trustsRemaining = trustsRemaining;
     }
 
     /** The record of one hold, for one thread at a time. */
@@ -43,7 +40,7 @@ final class Recorder {
             long now = System.nanoTime(); // read first, so that a pause can only shorten the hold
             long remaining = lease.remaining().toNanos();
             if (remaining > 0) {
-                hold = hold.withEnd(trustsRemaining ? now + remaining : now);
+                hold = hold.withEnd(now + remaining);
                 write(hold.line());
             }
         }

@@ -24,7 +24,6 @@ public final class Store {
     boolean proxied = true;
     boolean keepsNotes = true;
     boolean fair = true;
-    boolean allowsReleased = true;
     boolean reusesKeys;
 
     private Store(Callable<? extends Collection<String>> leftovers, List<String> arguments) {
@@ -58,12 +57,6 @@ public final class Store {
     /** Allows readers to starve a writer. */
     public Store withoutQueue() {
         fair = false;
-        return this;
-    }
-
-    /** Runs only this build, for faults that the released version is known not to withstand. */
-    public Store withoutReleasedVersion() {
-        allowsReleased = false;
         return this;
     }
 

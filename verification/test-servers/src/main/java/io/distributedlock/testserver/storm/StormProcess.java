@@ -67,14 +67,8 @@ public final class StormProcess {
     private StormProcess(LockBackend backend, Settings settings) throws IOException {
         this.locks = LockEngine.builder(backend).leaseTime(LEASE).build();
         this.settings = settings;
-        // In the released version, a slow renewal can end a lease earlier than remaining() has said.
-        this.recorder = new Recorder(settings.historyFile(), !isReleasedVersion());
+        this.recorder = new Recorder(settings.historyFile());
         this.seeds = new Random(settings.seed());
-    }
-
-    /** Whether this process runs the released version of the library. */
-    public static boolean isReleasedVersion() {
-        return !System.getProperty("lock.released", "").isEmpty();
     }
 
     /** The {@code main} method of the process. It runs until it is killed or its input ends. */
@@ -109,10 +103,8 @@ public final class StormProcess {
         retry(Workload::readCrowdedLock);
         repeat(callers, Workload::anyCall);
         Workload.turnLocks(callers).forEach(name -> repeat(1, workload -> workload.takeTurn(name)));
-        if (!isReleasedVersion()) { // whose leases can end earlier than promised
-            Workload.ownLocks(settings.instance(), settings.ownLocks())
-                    .forEach(name -> repeat(1, workload -> workload.reacquire(name)));
-        }
+        Workload.ownLocks(settings.instance(), settings.ownLocks())
+                .forEach(name -> repeat(1, workload -> workload.reacquire(name)));
         repeat(1, Workload::outlastLease);
     }
 
