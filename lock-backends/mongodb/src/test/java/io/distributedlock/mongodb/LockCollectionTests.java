@@ -8,6 +8,7 @@ import com.mongodb.ConnectionString;
 import com.mongodb.MongoClientSettings;
 import com.mongodb.MongoException;
 import com.mongodb.ReadPreference;
+import com.mongodb.WriteConcern;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
@@ -95,8 +96,10 @@ class LockCollectionTests {
         }
     }
 
+    /** Hundreds of updates can take longer than the backend's timeout, so this does not use its collection. */
     private void setAge(Duration age) {
-        two.documents()
+        documents(client)
+                .withWriteConcern(WriteConcern.MAJORITY)
                 .updateMany(
                         new Document(),
                         Updates.set("written", Date.from(Instant.now().minus(age))));
