@@ -36,7 +36,13 @@ final class RedisStore extends Store implements Server.Observer {
     private final Map<Host, Long> refusedUntil = new HashMap<>();
     private final Set<String> locks = new TreeSet<>();
 
-    /** Claims that were a holder and a waiter at once. They have two positions, so their order is not checked. */
+    /** The token of each shared claim whose entry has stayed in the store after it expired. */
+    private final Map<String, Long> expiredTokens = new HashMap<>();
+
+    /**
+     * Claims that queued again before a clock that was set back revived their expired entry. They have two positions,
+     * so their order is not checked.
+     */
     private final Set<String> revived = new HashSet<>();
 
     RedisStore(Simulation simulation, ScriptRunner runner) {
@@ -123,12 +129,10 @@ final class RedisStore extends Store implements Server.Observer {
         // Redis drops a waiter that has no subscription.
         expire(lock.name(), claim -> claim.waits() && !server.hasSubscriber(inboxes.get(claim.holder())));
         List<Claim> claims = holders(lock);
+        claims.stream().filter(held -> isRevived(lock.name(), held)).forEach(held -> revived.add(held.holder()));
         for (Claim waiter : waiters(lock)) {
-            // A clock that is set back can revive the expired entry of a shared claim that has queued again.
             if (claims.stream().noneMatch(held -> held.holder().equals(waiter.holder()))) {
                 claims.add(waiter);
-            } else {
-                revived.add(waiter.holder());
             }
         }
         expire(lock.name(), claim -> revived.contains(claim.holder()));
@@ -142,6 +146,11 @@ final class RedisStore extends Store implements Server.Observer {
             aimAtWaiter(request.by());
         }
         before.forEach(claim -> aimAtExpiredHandOff(lock.name(), claim));
+    }
+
+    private boolean isRevived(String lock, Claim held) {
+        return expiredTokens.getOrDefault(held.holder(), 0L) == held.token()
+                && find(lock, held.holder()).filter(Claim::waits).isPresent();
     }
 
     /** Sets the clock back, so that the hand-off looks new, and lets its waiter send commands again. */
@@ -184,6 +193,7 @@ final class RedisStore extends Store implements Server.Observer {
                     .pairs()
                     .forEach((holder, end) -> holders.add(claim(
                             holder, entries.get(holder).split(" ", -1)[0], Math.min(expiry, LockDump.number(end)))));
+            holders.stream().filter(this::isExpired).forEach(old -> expiredTokens.put(old.holder(), old.token()));
             holders.removeIf(this::isExpired); // the scripts ignore these, and remove them later
             holders.sort(Comparator.comparingLong(Claim::token));
         } else {
