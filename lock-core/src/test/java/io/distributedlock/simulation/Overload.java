@@ -57,7 +57,7 @@ final class Overload extends ForwardingLockBackend {
     private int intervalsOverTheLimit;
     private final Set<String> probed = new HashSet<>();
 
-    /** All calls may wait for a warm-up, such as that of a quorum whose nodes have just restarted. */
+    /** The engine starts no probe during a quorum's warm-up, so an outage counts from the first failure after it. */
     private boolean isWarmingUp;
 
     Overload(LockBackend backend, Host host, Simulation simulation) {
@@ -123,7 +123,7 @@ final class Overload extends ForwardingLockBackend {
                 .count();
         // A probe that is still in the backend's own queue proves nothing. The backend's timeouts end that.
         boolean awaitsProbe = probed.stream().anyMatch(backend::isQueued);
-        boolean isOverTheLimit = isLong && !isWarmingUp && !awaitsProbe && waiting > MAX_WAITING_IN_OUTAGE;
+        boolean isOverTheLimit = isLong && !awaitsProbe && waiting > MAX_WAITING_IN_OUTAGE;
         intervalsOverTheLimit = isOverTheLimit ? intervalsOverTheLimit + 1 : 0;
         if (intervalsOverTheLimit > GRACE_INTERVALS) {
             simulation.history.violation("", "%d calls of %s still wait during a long outage", waiting, host);
@@ -171,7 +171,7 @@ final class Overload extends ForwardingLockBackend {
             if (failure == null && (grant.isPresent() || !withdrawn.contains(claim.holder()))) {
                 recovered();
                 lastGrant = grant.isPresent() && !needsRenewal(grant.get(), claim) ? now() : lastGrant;
-            } else if (failure != null && failingSince == NEVER && sent >= lastRecovery) {
+            } else if (failure != null && failingSince == NEVER && sent >= lastRecovery && !isWarmingUp) {
                 failingSince = now();
             }
         });
