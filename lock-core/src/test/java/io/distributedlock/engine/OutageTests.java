@@ -93,6 +93,19 @@ class OutageTests extends EngineFixture {
     }
 
     @Test
+    void outageDuringTheFirstConnectionLimitsCallsOnlyAfterwards() {
+        engine.stopNow();
+        backend.line = Line.UNRESPONSIVE;
+        engine.start();
+
+        traffic(Line.UNRESPONSIVE, 12);
+        assertThat(calls).noneMatch(CompletableFuture::isDone);
+
+        traffic(Line.UNRESPONSIVE, 3);
+        assertThat(engine.waitingCallCount()).isEqualTo(16);
+    }
+
+    @Test
     void callsThatAlreadyWaitAreRefusedToo() {
         traffic(Line.DOWN, 5);
         assertThat(engine.waitingCallCount()).isGreaterThan(90);
