@@ -66,6 +66,12 @@ class StreamAspectTests {
         public Mono<String> cached() {
             return seen();
         }
+
+        @Cacheable(cacheNames = "reports", sync = true)
+        @DistributedLock("report")
+        public Mono<String> cachedOnce() {
+            return seen();
+        }
     }
 
     @Aspect
@@ -128,5 +134,12 @@ class StreamAspectTests {
     void afterAMissOfARemoteCache() {
         application.run(context ->
                 assertThat(context.getBean(Reports.class).cached().block(SOON)).isEqualTo("acme, locked"));
+    }
+
+    @Test
+    void synchronizedCacheHidesTheLockFromTheMethod() {
+        application.run(context -> assertThat(
+                        context.getBean(Reports.class).cachedOnce().block(SOON))
+                .isEqualTo("acme, unlocked"));
     }
 }
