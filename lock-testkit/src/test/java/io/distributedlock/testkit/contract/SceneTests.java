@@ -8,17 +8,15 @@ import io.distributedlock.memory.InMemoryLockBackend;
 import io.distributedlock.spi.LockBackend;
 import io.distributedlock.spi.LockGrant;
 import io.distributedlock.spi.Renewal;
-import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class SceneTests {
 
@@ -40,28 +38,27 @@ class SceneTests {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({"1, true", "1000, false"})
-    void batchOfRenewalsMayTimeOutOnlyOnce(int timeouts, boolean isRenewed) {
-        AtomicInteger batches = new AtomicInteger();
+    @Test
+    void onlyTheTimeoutsOfABatchAreTakenFromOneRetry() {
+        Renewal timeout = new Renewal.Unknown(new TimeoutException());
+        Renewal notHeld = new Renewal.NotHeld();
+        Iterator<List<Renewal>> replies = List.of(
+                        List.of(notHeld, timeout, timeout), List.of(timeout, notHeld, timeout))
+                .iterator();
         try (InMemoryLockBackend store = new InMemoryLockBackend();
                 InMemoryFixture fixture = new InMemoryFixture()) {
             LockBackend backend = new ForwardingBackend(store) {
                 @Override
                 public CompletableFuture<List<Renewal>> renew(List<LockGrant> grants) {
-                    return grants.size() > 1 && batches.incrementAndGet() <= timeouts
-                            ? CompletableFuture.completedFuture(
-                                    Collections.nCopies(grants.size(), new Renewal.Unknown(new TimeoutException())))
-                            : super.renew(grants);
+                    return CompletableFuture.completedFuture(replies.next());
                 }
             };
             Scene scene = new Scene(fixture);
-            List<LockGrant> grants =
-                    List.of(scene.grant(backend, scene.claim("a")), scene.grant(backend, scene.claim("b")));
+            List<LockGrant> grants = Stream.of("a", "b", "c")
+                    .map(name -> scene.grant(backend, scene.claim(name)))
+                    .toList();
 
-            assertThat(scene.renewAll(backend, grants))
-                    .hasSize(2)
-                    .hasOnlyElementsOfType(isRenewed ? Renewal.Renewed.class : Renewal.Unknown.class);
+            assertThat(scene.renewAll(backend, grants)).containsExactly(notHeld, notHeld, timeout);
         }
     }
 }
