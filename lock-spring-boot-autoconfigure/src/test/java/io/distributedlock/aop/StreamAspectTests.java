@@ -70,7 +70,8 @@ class StreamAspectTests {
         @Cacheable(cacheNames = "reports", sync = true)
         @DistributedLock("report")
         public Mono<String> cachedOnce() {
-            return seen();
+            return Mono.just("held " + locks.held().size() + ", found "
+                    + locks.current("report").isPresent());
         }
     }
 
@@ -137,9 +138,9 @@ class StreamAspectTests {
     }
 
     @Test
-    void synchronizedCacheHidesTheLockFromTheMethod() {
+    void synchronizedCacheThatLoadsOnAnotherThreadHidesTheLock() {
         application.run(context -> assertThat(
                         context.getBean(Reports.class).cachedOnce().block(SOON))
-                .isEqualTo("acme, unlocked"));
+                .isEqualTo("held 1, found false"));
     }
 }
