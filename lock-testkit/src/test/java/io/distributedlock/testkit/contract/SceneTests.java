@@ -8,6 +8,7 @@ import io.distributedlock.memory.InMemoryLockBackend;
 import io.distributedlock.spi.LockBackend;
 import io.distributedlock.spi.LockGrant;
 import io.distributedlock.spi.Renewal;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -42,8 +43,11 @@ class SceneTests {
     void onlyTheTimeoutsOfABatchAreTakenFromOneRetry() {
         Renewal timeout = new Renewal.Unknown(new TimeoutException());
         Renewal notHeld = new Renewal.NotHeld();
+        Renewal failed = new Renewal.Unknown(new IllegalStateException("Connection reset"));
+        Renewal renewed = new Renewal.Renewed(0, Duration.ofSeconds(1));
         Iterator<List<Renewal>> replies = List.of(
-                        List.of(notHeld, timeout, timeout), List.of(timeout, notHeld, timeout))
+                        List.of(notHeld, timeout, timeout, renewed, failed),
+                        List.of(timeout, notHeld, timeout, notHeld, notHeld))
                 .iterator();
         try (InMemoryLockBackend store = new InMemoryLockBackend();
                 InMemoryFixture fixture = new InMemoryFixture()) {
@@ -54,11 +58,11 @@ class SceneTests {
                 }
             };
             Scene scene = new Scene(fixture);
-            List<LockGrant> grants = Stream.of("a", "b", "c")
+            List<LockGrant> grants = Stream.of("a", "b", "c", "d", "e")
                     .map(name -> scene.grant(backend, scene.claim(name)))
                     .toList();
 
-            assertThat(scene.renewAll(backend, grants)).containsExactly(notHeld, notHeld, timeout);
+            assertThat(scene.renewAll(backend, grants)).containsExactly(notHeld, notHeld, timeout, renewed, failed);
         }
     }
 }
