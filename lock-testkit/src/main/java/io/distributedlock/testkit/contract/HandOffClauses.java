@@ -98,9 +98,9 @@ abstract class HandOffClauses extends ManagerClauses {
     void isNotOfALostGrant() throws Exception {
         Duration longWait = both.fixture.baseTimeout().multipliedBy(4);
         try (LockEngine engine = both.withLongHandOffs()) {
-            // Only callers with equal lease times hand off to each other.
+            // Only callers with equal lease times hand off to each other. The lease must outlast a stall of the store.
             LockRequest request =
-                    both.request().leaseTime(both.fixture.shortLease().multipliedBy(4));
+                    both.request().leaseTime(both.fixture.baseTimeout().multipliedBy(3));
             Lease first = engine.acquireAsync(request).join();
             CompletableFuture<Lease> remote = two.acquireAsync(both.request().waitTime(longWait));
             both.awaitWaiter();
