@@ -1,6 +1,7 @@
 package io.distributedlock.testkit.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.Lease;
 import io.distributedlock.LockRequest;
@@ -115,7 +116,9 @@ abstract class HandOffClauses extends ManagerClauses {
                 both.fixture.expire(name);
             }
             Lease between = both.resultOf(remote);
-            both.eventually(() -> assertThat(first.isHeld()).isFalse());
+            // The next renewal detects the loss, which may take longer than the fixture's timeout.
+            await().atMost(longWait)
+                    .untilAsserted(() -> assertThat(first.isHeld()).isFalse());
             assertThat(first.release()).isEqualTo(ReleaseOutcome.ALREADY_LOST);
 
             assertThat(local).isNotDone();
