@@ -8,6 +8,7 @@ import io.distributedlock.LockRequest;
 import io.distributedlock.ReleaseOutcome;
 import io.distributedlock.engine.LockEngine;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -98,10 +99,13 @@ abstract class HandOffClauses extends ManagerClauses {
     @DisplayName("never passes on a lost grant: the waiter gets a new one when the lock is free again")
     void isNotOfALostGrant() throws Exception {
         Duration longWait = both.fixture.baseTimeout().multipliedBy(4);
+        // The lease must outlast a stall of the store.
+        Duration leaseTime = Collections.max(List.of(
+                both.fixture.baseTimeout().multipliedBy(3),
+                both.fixture.shortLease().multipliedBy(4)));
         try (LockEngine engine = both.withLongHandOffs()) {
-            // Only callers with equal lease times hand off to each other. The lease must outlast a stall of the store.
-            LockRequest request =
-                    both.request().leaseTime(both.fixture.baseTimeout().multipliedBy(3));
+            // Only callers with equal lease times hand off to each other.
+            LockRequest request = both.request().leaseTime(leaseTime);
             Lease first = engine.acquireAsync(request).join();
             CompletableFuture<Lease> remote = two.acquireAsync(both.request().waitTime(longWait));
             both.awaitWaiter();
