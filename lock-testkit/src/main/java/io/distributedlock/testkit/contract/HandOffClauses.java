@@ -1,7 +1,6 @@
 package io.distributedlock.testkit.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.Lease;
 import io.distributedlock.LockRequest;
@@ -121,8 +120,7 @@ abstract class HandOffClauses extends ManagerClauses {
             }
             Lease between = both.resultOf(remote);
             // The next renewal detects the loss, which may take longer than the fixture's timeout.
-            await().atMost(longWait)
-                    .untilAsserted(() -> assertThat(first.isHeld()).isFalse());
+            both.eventually(longWait, () -> assertThat(first.isHeld()).isFalse());
             assertThat(first.release()).isEqualTo(ReleaseOutcome.ALREADY_LOST);
 
             assertThat(local).isNotDone();

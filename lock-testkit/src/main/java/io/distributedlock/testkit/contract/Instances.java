@@ -122,9 +122,11 @@ final class Instances implements AutoCloseable {
     }
 
     void eventually(ThrowingRunnable assertion) {
-        await().atMost(fixture.timeout().plus(fixture.shortLease()))
-                .pollInterval(Duration.ofMillis(10))
-                .untilAsserted(assertion);
+        eventually(fixture.timeout().plus(fixture.shortLease()), assertion);
+    }
+
+    void eventually(Duration timeout, ThrowingRunnable assertion) {
+        await().atMost(timeout).pollInterval(Duration.ofMillis(10)).untilAsserted(assertion);
     }
 
     /** Waits until a caller is queued, as far as the store shows it. */
