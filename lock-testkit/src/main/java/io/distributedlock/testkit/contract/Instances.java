@@ -26,6 +26,9 @@ final class Instances implements AutoCloseable {
     /** The engine's default. Each token range has one token more than this. */
     private static final int LOCAL_HAND_OFFS = 64;
 
+    /** The longest that the engine accepts. */
+    private static final Duration MAX_HAND_OFF_TIME = Duration.ofMinutes(1);
+
     final BackendFixture fixture;
     final String name = "lock-" + UUID.randomUUID();
     final LockEngine one;
@@ -47,7 +50,7 @@ final class Instances implements AutoCloseable {
     LockEngine withLongHandOffs() {
         return builder("handing on", fixture.one())
                 .localHandOffs(LOCAL_HAND_OFFS)
-                .localHandOffTime(fixture.baseTimeout().multipliedBy(6))
+                .localHandOffTime(MAX_HAND_OFF_TIME)
                 .build();
     }
 
