@@ -16,6 +16,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class PlainContractTests {
 
     @Nested
+    @Tag("stores")
     class OnHsqldb extends LockBackendContract {
 
         private static final Supplier<PlainDatabase> DATABASE = PlainDatabase.once(EmbeddedDatabase.HSQLDB);

@@ -5,10 +5,12 @@ import io.distributedlock.testkit.contract.LockManagerContract;
 import io.distributedlock.testserver.RedisServerExtension;
 import java.io.IOException;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
+@Tag("timing")
 @Execution(ExecutionMode.CONCURRENT)
 @DisplayName("The engine over Redis")
 class RedisLockManagerContractTests extends LockManagerContract {

@@ -5,10 +5,12 @@ import io.distributedlock.testkit.contract.LockManagerContract;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
+@Tag("timing")
 @Execution(ExecutionMode.CONCURRENT)
 class ZooKeeperLockManagerContractTests extends LockManagerContract {
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
@@ -26,6 +27,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import reactor.core.publisher.Mono;
 
 /** {@code System.exit} ends the run that calls it. Other runs are interrupted, and must stay open for a takeover. */
+@Tag("faults")
 @SuppressWarnings("SystemOut") // the test reads the output
 class ExitOfOneJobTests {
 

@@ -24,6 +24,7 @@ import org.aspectj.lang.ProceedingJoinPoint;
 import org.aspectj.lang.annotation.Around;
 import org.aspectj.lang.annotation.Aspect;
 import org.aspectj.lang.annotation.Before;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -179,6 +180,7 @@ class WholeTaskTests extends SpringJobFixture {
     }
 
     @Test
+    @Tag("timing")
     void newInstanceResumesAnInterruptedRunOnceItsStoreReplies() {
         InMemoryLockBackend store = new InMemoryLockBackend();
         try (LockEngine old = LockEngine.builder(store.anotherClient()).build()) {
