@@ -8,8 +8,13 @@ import java.util.stream.Collectors;
 
 /** What the fast tests leave out for each store, and what the slow tests need. */
 enum StoreCoverage {
-    REDIS("Redis", "redis", "no server", "crashes, replicas, Sentinel, Cluster, quorum", "redis-server"),
-    ZOOKEEPER("ZooKeeper", "zookeeper", "a server in the tests' JVM", "crashes, ensembles", ""),
+    REDIS(
+            "Redis",
+            "redis",
+            "no server",
+            "the engine's contract, crashes, replicas, Sentinel, Cluster, quorum",
+            "redis-server"),
+    ZOOKEEPER("ZooKeeper", "zookeeper", "a server in the tests' JVM", "the engine's contract, crashes, ensembles", ""),
     ETCD("etcd", "etcd", "no server", "the contract, crashes, clusters", "etcd"),
     MONGODB("MongoDB", "mongodb", "no server", "the contract, crashes, replica sets", "mongod"),
     SQL("SQL", "jdbc", "H2", "PostgreSQL, MySQL, MariaDB", "postgres, pgbouncer, mysqld, mariadbd");
