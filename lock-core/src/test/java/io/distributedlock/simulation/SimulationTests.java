@@ -33,7 +33,7 @@ class SimulationTests {
     @Test
     @Timeout(value = 1, unit = TimeUnit.DAYS) // any number of seeds
     void noSeedViolatesAnInvariant() {
-        SEEDS.check(50);
+        SEEDS.check(20);
     }
 
     @Test

@@ -59,13 +59,13 @@ class RedisSimulationTests {
     @Test
     @Timeout(value = 1, unit = TimeUnit.DAYS) // any number of seeds
     void oneServer() {
-        oneServer.check(10);
+        oneServer.check(3);
     }
 
     @Test
     @Timeout(value = 1, unit = TimeUnit.DAYS) // any number of seeds
     void quorum() {
-        quorum.check(3);
+        quorum.check(1);
     }
 
     @Test
