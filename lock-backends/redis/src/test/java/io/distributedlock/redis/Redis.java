@@ -2,6 +2,7 @@ package io.distributedlock.redis;
 
 import static org.awaitility.Awaitility.await;
 
+import io.distributedlock.redis.internal.connection.LazyClient;
 import io.distributedlock.redis.internal.server.LockKeys;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
@@ -163,6 +164,6 @@ public final class Redis implements AutoCloseable {
 
     @Override
     public void close() {
-        client.shutdown(Duration.ZERO, Duration.ofSeconds(2));
+        LazyClient.shutDown(client);
     }
 }

@@ -2,6 +2,7 @@ package io.distributedlock.redis;
 
 import static org.awaitility.Awaitility.await;
 
+import io.distributedlock.redis.internal.connection.LazyClient;
 import io.distributedlock.redis.internal.connection.RedisAddress;
 import io.distributedlock.redis.internal.server.LockKeys;
 import io.lettuce.core.RedisURI;
@@ -12,7 +13,6 @@ import io.lettuce.core.cluster.api.sync.RedisAdvancedClusterCommands;
 import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.models.role.RedisInstance.Role;
 import io.lettuce.core.protocol.CommandArgs;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -136,6 +136,6 @@ final class RedisCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        client.shutdown(Duration.ZERO, Duration.ofSeconds(2));
+        LazyClient.shutDown(client);
     }
 }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.LockRequest;
 import io.distributedlock.engine.LockEngine;
+import io.distributedlock.redis.internal.connection.LazyClient;
 import io.distributedlock.redis.internal.connection.RedisAddress;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
@@ -55,7 +56,7 @@ class RedisClusterTests extends ClosingTests {
 
     private RedisCommands<String, String> at(RedisURI server) {
         RedisClient client = RedisClient.create(server);
-        closedAfterTheTest(() -> client.shutdown(Duration.ZERO, Duration.ofSeconds(2)));
+        closedAfterTheTest(() -> LazyClient.shutDown(client));
         return client.connect().sync();
     }
 

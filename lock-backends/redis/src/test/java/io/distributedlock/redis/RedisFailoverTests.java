@@ -4,6 +4,7 @@ import static io.distributedlock.redis.TestClaims.claim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.distributedlock.redis.internal.connection.LazyClient;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
 import io.distributedlock.testserver.ContendedLock;
@@ -63,7 +64,7 @@ class RedisFailoverTests extends AbstractRedisTests {
     void aServerThatHangsIsLeftAsSoonAsItsAddressLeadsToAnother() throws Exception {
         TcpProxy service = closedAfterTheTest(new TcpProxy(redis.uri.getPort()));
         RedisClient client = RedisClient.create("redis://" + service.address());
-        closedAfterTheTest(() -> client.shutdown(Duration.ZERO, Duration.ofSeconds(2)));
+        closedAfterTheTest(() -> LazyClient.shutDown(client));
         RedisLockBackend backend = closedAfterTheTest(
                 RedisLockBackend.builder(() -> client, "the service").build());
         held(backend::acquire, claim("opens the connection", LONG, Duration.ZERO));

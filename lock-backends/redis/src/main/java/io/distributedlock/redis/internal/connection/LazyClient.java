@@ -1,12 +1,19 @@
 package io.distributedlock.redis.internal.connection;
 
+import io.distributedlock.internal.Durations;
 import io.lettuce.core.AbstractRedisClient;
-import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A dedicated client that is created on first use and shut down by {@link #close}. */
 public final class LazyClient<C extends AbstractRedisClient> implements Supplier<C>, AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger("io.distributedlock");
 
     private final Supplier<C> factory;
     private @Nullable C client;
@@ -30,10 +37,33 @@ public final class LazyClient<C extends AbstractRedisClient> implements Supplier
     }
 
     @Override
-    public synchronized void close() {
-        closed = true;
-        if (client != null) {
-            client.shutdown(Duration.ZERO, RedisTimeouts.SHUTDOWN);
+    public void close() {
+        C present;
+        synchronized (this) {
+            closed = true;
+            present = client;
+        }
+        if (present != null) {
+            shutDown(present); // without the monitor, which one of the client's threads may be waiting for
+        }
+    }
+
+    /**
+     * Shuts a client down, and waits for a limited time. Lettuce's own {@code shutdown} waits without a limit for a
+     * future that sometimes never completes (<a href="https://github.com/redis/lettuce/issues/2278">Lettuce 2278</a>).
+     */
+    public static void shutDown(AbstractRedisClient client) {
+        try {
+            client.shutdownAsync(0, RedisTimeouts.SHUTDOWN.toMillis(), TimeUnit.MILLISECONDS)
+                    .get(RedisTimeouts.SHUTDOWN_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            log.warn(
+                    "The Redis client for locks did not confirm its shutdown within {}; continuing without waiting for it",
+                    Durations.format(RedisTimeouts.SHUTDOWN_WAIT));
+        } catch (ExecutionException e) {
+            log.warn("The Redis client for locks failed to shut down", e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 }

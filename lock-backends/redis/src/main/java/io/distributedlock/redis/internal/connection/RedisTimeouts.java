@@ -18,8 +18,11 @@ public final class RedisTimeouts {
     /** The interval between pings on the pub/sub connection while claims wait. */
     public static final Duration PING_INTERVAL = Duration.ofSeconds(1);
 
-    /** The timeout for shutting down a client. */
+    /** The timeout for a client's threads to finish their tasks when it shuts down. */
     public static final Duration SHUTDOWN = Duration.ofSeconds(2);
+
+    /** How long a caller waits for a client to close its connections and end its threads. */
+    static final Duration SHUTDOWN_WAIT = Duration.ofSeconds(5);
 
     /** The timeout for one connection attempt. */
     static final Duration CONNECT = Duration.ofSeconds(5);

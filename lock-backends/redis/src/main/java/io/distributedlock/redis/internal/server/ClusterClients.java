@@ -2,13 +2,11 @@ package io.distributedlock.redis.internal.server;
 
 import io.distributedlock.redis.internal.connection.ConnectionProvider;
 import io.distributedlock.redis.internal.connection.LazyClient;
-import io.distributedlock.redis.internal.connection.RedisTimeouts;
 import io.lettuce.core.AbstractRedisClient;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.RedisClusterClient;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +64,7 @@ public final class ClusterClients implements AutoCloseable {
     synchronized RedisClient forServers() {
         RedisClusterClient client = cluster();
         if (forServers == null || madeLike != client) {
-            shutDownForServers();
+            shutDown(forServers);
             forServers = RedisClient.create(client.getResources());
             forServers.setOptions(client.getOptions());
             madeLike = client;
@@ -74,16 +72,20 @@ public final class ClusterClients implements AutoCloseable {
         return forServers;
     }
 
-    private void shutDownForServers() {
-        if (forServers != null) {
-            forServers.shutdown(Duration.ZERO, RedisTimeouts.SHUTDOWN);
+    private static void shutDown(@Nullable RedisClient client) {
+        if (client != null) {
+            LazyClient.shutDown(client);
         }
     }
 
     @Override
-    public synchronized void close() {
-        closed = true;
-        shutDownForServers();
+    public void close() {
+        RedisClient present;
+        synchronized (this) {
+            closed = true;
+            present = forServers;
+        }
+        shutDown(present); // without the monitor, which one of the client's threads may be waiting for
         if (own != null) {
             own.close();
         }

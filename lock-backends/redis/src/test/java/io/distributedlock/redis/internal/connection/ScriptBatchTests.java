@@ -34,7 +34,7 @@ class ScriptBatchTests extends AbstractRedisTests {
     @BeforeEach
     void connect() {
         RedisClient client = RedisClient.create(redis.uri);
-        closedAfterTheTest(() -> client.shutdown(Duration.ZERO, Duration.ofSeconds(2)));
+        closedAfterTheTest(() -> LazyClient.shutDown(client));
         connection = client.connect();
         Script.load(connection.async());
         inbox = redis.keys.inbox("test", false);

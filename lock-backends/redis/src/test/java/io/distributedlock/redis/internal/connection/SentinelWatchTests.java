@@ -57,7 +57,7 @@ class SentinelWatchTests extends ClosingTests {
 
     private RedisSentinelCommands<String, String> sentinel(int number) {
         RedisClient client = RedisClient.create(uri.getSentinels().get(number));
-        closedAfterTheTest(() -> client.shutdown(Duration.ZERO, Duration.ofSeconds(2)));
+        closedAfterTheTest(() -> LazyClient.shutDown(client));
         return client.connectSentinel().sync();
     }
 

@@ -9,7 +9,6 @@ import io.lettuce.core.ClientOptions;
 import io.lettuce.core.KillArgs;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.protocol.ProtocolVersion;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
@@ -83,7 +82,7 @@ class SubscriptionTests extends AbstractRedisTests {
     void aPingIsAnsweredBetweenMessages(ProtocolVersion protocol) throws Exception {
         RedisClient speaking = RedisClient.create();
         speaking.setOptions(ClientOptions.builder().protocolVersion(protocol).build());
-        closedAfterTheTest(() -> speaking.shutdown(Duration.ZERO, Duration.ofSeconds(2)));
+        closedAfterTheTest(() -> LazyClient.shutDown(speaking));
         Subscription subscription = Subscription.source(ConnectionProvider.given(() -> speaking, redis.uri))
                 .open(CHANNEL, messages::add, lost::add);
 
