@@ -78,7 +78,7 @@ class JdbcFixture implements BackendFixture {
     @Override
     public Optional<AutoCloseable> holdAsLaterVersion(String name) throws SQLException {
         long now = System.currentTimeMillis() * 1_000;
-        String holder = "later u7 1 %d %d 3000 0 lock_later shop&host&main".formatted(now, now + 3_000_000);
+        String holder = "later u7 1 %d %d 60000 0 lock_later shop&host&main".formatted(now, now + 60_000_000);
         insert(namespace + ":" + name, now, now + "\n" + holder);
         return Optional.of(() -> expire(name));
     }

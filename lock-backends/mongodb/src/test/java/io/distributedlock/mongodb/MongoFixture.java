@@ -81,7 +81,7 @@ class MongoFixture implements BackendFixture {
     @Override
     public Optional<AutoCloseable> holdAsLaterVersion(String name) {
         long now = System.currentTimeMillis() * 1_000;
-        String holder = "later u7 1 %d %d 3000 0 lock_later shop&host&main".formatted(now, now + 3_000_000);
+        String holder = "later u7 1 %d %d 60000 0 lock_later shop&host&main".formatted(now, now + 60_000_000);
         locks().insertOne(new Document("_id", new Document("namespace", namespace).append("lock", name))
                 .append("version", 1L)
                 .append("queue", now + "\n" + holder)
