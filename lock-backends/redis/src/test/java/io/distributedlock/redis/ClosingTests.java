@@ -1,7 +1,9 @@
 package io.distributedlock.redis;
 
+import io.distributedlock.redis.internal.connection.LazyClient;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
+import io.lettuce.core.AbstractRedisClient;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -30,7 +32,12 @@ public abstract class ClosingTests {
     @AfterEach
     final void closeAll() throws Exception {
         while (!opened.isEmpty()) {
-            opened.pop().close();
+            AutoCloseable next = opened.pop();
+            if (next instanceof AbstractRedisClient client) {
+                LazyClient.shutDown(client); // its close() can hang
+            } else {
+                next.close();
+            }
         }
     }
 

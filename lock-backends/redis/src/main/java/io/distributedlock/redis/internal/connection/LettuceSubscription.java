@@ -9,7 +9,6 @@ import io.lettuce.core.RedisCommandTimeoutException;
 import io.lettuce.core.RedisConnectionStateListener;
 import io.lettuce.core.pubsub.RedisPubSubAdapter;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -88,8 +87,9 @@ final class LettuceSubscription implements Subscription {
     public void close() {
         try {
             connection.async().unsubscribe(channel).await(RedisTimeouts.CLOSE.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (CancellationException broken) {
-            // The connection broke meanwhile, which also ends the subscription.
+        } catch (RuntimeException e) {
+            // The connection broke, its client was shut down, or this thread was interrupted (Lettuce keeps the flag).
+            // Closing the connection also ends the subscription.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {

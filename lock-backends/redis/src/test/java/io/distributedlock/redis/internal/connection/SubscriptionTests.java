@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.redis.AbstractRedisTests;
+import io.distributedlock.spi.support.DaemonThreads;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.KillArgs;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.protocol.ProtocolVersion;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -64,6 +66,35 @@ class SubscriptionTests extends AbstractRedisTests {
         assertThat(redis.commands().info("commandstats")).contains("cmdstat_unsubscribe:calls=1,");
         assertThat(listeners()).isZero();
         assertThat(subscription.isOpen()).isFalse();
+    }
+
+    @Test
+    void anInterruptedThreadClosesItAndStaysInterrupted() throws Exception {
+        Subscription subscription = open();
+        redis.commands().clientPause(300); // Lettuce notices the interrupt only if it has to wait for the reply
+
+        CompletableFuture<Boolean> interrupted = CompletableFuture.supplyAsync(
+                () -> {
+                    Thread.currentThread().interrupt();
+                    subscription.close();
+                    return Thread.interrupted();
+                },
+                task -> DaemonThreads.start("test-call", task));
+
+        assertThat(interrupted).succeedsWithin(TIMEOUT).isEqualTo(true);
+        await().until(() -> listeners() == 0);
+    }
+
+    @Test
+    void itClosesAfterTheApplicationHasStoppedItsClientsTimer() throws Exception {
+        RedisClient application = closedAfterTheTest(RedisClient.create());
+        Subscription subscription = Subscription.source(ConnectionProvider.given(() -> application, redis.uri))
+                .open(CHANNEL, messages::add, lost::add);
+        application.getResources().timer().stop();
+
+        subscription.close();
+
+        await().until(() -> listeners() == 0);
     }
 
     @Test
