@@ -15,6 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is stored while claims wait, and what the scripts do with values they do not expect. */
 class RedisQueueTests extends AbstractRedisTests {
@@ -28,9 +30,11 @@ class RedisQueueTests extends AbstractRedisTests {
         two = closedAfterTheTest(new LossyClient(redis));
     }
 
-    @Test
+    /** A claim retries late if its process was paused. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 6})
     @Tag("faults")
-    void aClaimThatRetriesAfterAFailureKeepsItsPlace() {
+    void aClaimThatRetriesAfterAFailureKeepsItsPlace(int secondsUntilRetry) {
         LockClaim holder = claim("a", LONG, Duration.ZERO);
         held(two::acquire, holder);
         held(one::acquire, claim("opens the connections", LONG, LONG));
@@ -40,6 +44,7 @@ class RedisQueueTests extends AbstractRedisTests {
         assertThat(failing).failsWithin(TIMEOUT);
         server.resume();
         CompletableFuture<Optional<LockGrant>> behind = queued(two::acquire, claim("a", LONG, LONG));
+        pass(Duration.ofSeconds(secondsUntilRetry));
 
         CompletableFuture<Optional<LockGrant>> again = queued(one::acquire, first.withWaitTime(Duration.ofSeconds(20)));
 
@@ -49,6 +54,7 @@ class RedisQueueTests extends AbstractRedisTests {
                 .succeedsWithin(TIMEOUT)
                 .satisfies(grant -> assertThat(grant).isPresent());
         assertThat(behind).isNotDone();
+        assertThat(redis.commands().zcard(redis.queue("a"))).isEqualTo(1);
     }
 
     @Test

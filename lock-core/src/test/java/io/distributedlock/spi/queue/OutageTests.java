@@ -102,6 +102,32 @@ class OutageTests {
     }
 
     @Test
+    void removesAClaimThatMayHaveBeenWrittenAlthoughItsRetryCameAfterAPause() {
+        Store store = new Store(Runnable::run);
+        assertThat(store.acquire(claim(1).withWaitTime(ofSeconds(60)))).isCompletedExceptionally();
+        time.advance(ofSeconds(20));
+        store.isConnected = false;
+        assertThat(store.acquire(claim(1).withWaitTime(ofSeconds(40)))).isCompletedExceptionally();
+        store.isConnected = true;
+
+        assertThat(store.release(claim(1), Duration.ZERO))
+                .as("sent to the store")
+                .isCompletedExceptionally();
+        assertThat(store.claimCount()).isOne();
+    }
+
+    @Test
+    void forgetsAFailedClaimOnceItsWaitTimeHasElapsed() {
+        Store store = new Store(Runnable::run);
+        assertThat(store.acquire(claim(1).withWaitTime(ofSeconds(60)))).isCompletedExceptionally();
+
+        time.advance(ofSeconds(59));
+        assertThat(store.claimCount()).isOne();
+        time.advance(ofSeconds(6));
+        assertThat(store.claimCount()).isZero();
+    }
+
+    @Test
     void limitsTheBacklogOnlyOnceTheStoreIsFrozen() {
         Queue<Runnable> backlog = new ArrayDeque<>();
         Store store = new Store(backlog::add);
