@@ -128,6 +128,17 @@ class OutageTests {
     }
 
     @Test
+    void forgetsAFailedClaimOnceItIsClosed() {
+        Store store = new Store(Runnable::run);
+        assertThat(store.acquire(claim(1).withWaitTime(ofSeconds(60)))).isCompletedExceptionally();
+
+        store.close();
+
+        time.advance(ofSeconds(6));
+        assertThat(store.claimCount()).isZero();
+    }
+
+    @Test
     void limitsTheBacklogOnlyOnceTheStoreIsFrozen() {
         Queue<Runnable> backlog = new ArrayDeque<>();
         Store store = new Store(backlog::add);
