@@ -261,8 +261,21 @@ class AskingBackendTests {
     }
 
     @Test
-    void isDroppedSomeSecondsAfterItFailed() {
+    void isKeptForARetryUntilItsWaitTimeHasElapsed() {
         store.acquire(claim);
+        store.fails();
+        time.advance(claim.waitTime().minusMillis(1));
+        assertThat(store.forgotten).isEmpty();
+
+        time.advance(ofSeconds(5));
+
+        assertThat(store.forgotten).containsExactly("holder");
+        assertThat(time.pending()).isZero();
+    }
+
+    @Test
+    void isDroppedSomeSecondsAfterItFailedIfItDoesNotWait() {
+        store.acquire(claim.withWaitTime(Duration.ZERO));
         store.fails();
         assertThat(store.forgotten).isEmpty();
 
