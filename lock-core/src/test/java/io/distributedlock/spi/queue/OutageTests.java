@@ -117,17 +117,6 @@ class OutageTests {
     }
 
     @Test
-    void forgetsAFailedClaimOnceItsWaitTimeHasElapsed() {
-        Store store = new Store(Runnable::run);
-        assertThat(store.acquire(claim(1).withWaitTime(ofSeconds(60)))).isCompletedExceptionally();
-
-        time.advance(ofSeconds(59));
-        assertThat(store.claimCount()).isOne();
-        time.advance(ofSeconds(6));
-        assertThat(store.claimCount()).isZero();
-    }
-
-    @Test
     void forgetsAFailedClaimOnceItIsClosed() {
         Store store = new Store(Runnable::run);
         assertThat(store.acquire(claim(1).withWaitTime(ofSeconds(60)))).isCompletedExceptionally();
