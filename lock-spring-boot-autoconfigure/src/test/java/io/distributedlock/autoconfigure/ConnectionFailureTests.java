@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.distributedlock.LockBackendException;
 import io.distributedlock.LockManager;
 import io.distributedlock.LockRequest;
+import io.distributedlock.redis.internal.connection.LazyClient;
 import io.distributedlock.testserver.PostgresServerExtension;
 import io.distributedlock.testserver.RedisServerExtension;
 import io.lettuce.core.RedisClient;
@@ -80,7 +81,8 @@ class ConnectionFailureTests {
 
     @Test
     void wrongPasswordOfRedis(CapturedOutput output) {
-        try (RedisClient client = RedisClient.create(redis.uri())) {
+        RedisClient client = RedisClient.create(redis.uri());
+        try {
             var administrator = client.connect().sync();
             administrator.configSet("requirepass", "right");
             try {
@@ -91,6 +93,8 @@ class ConnectionFailureTests {
             } finally {
                 administrator.configSet("requirepass", "");
             }
+        } finally {
+            LazyClient.shutDown(client);
         }
     }
 

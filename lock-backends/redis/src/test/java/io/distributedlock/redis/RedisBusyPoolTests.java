@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.distributedlock.LockRequest;
 import io.distributedlock.engine.LockEngine;
+import io.distributedlock.redis.internal.connection.LazyClient;
 import io.distributedlock.testserver.ChildJvm;
 import io.distributedlock.testserver.RedisClusterExtension;
 import io.distributedlock.testserver.RedisNodesExtension;
@@ -134,8 +135,11 @@ class RedisBusyPoolTests {
     }
 
     private static void run(String url, Consumer<RedisCommands<String, String>> commands) {
-        try (RedisClient client = RedisClient.create(url)) {
+        RedisClient client = RedisClient.create(url);
+        try {
             commands.accept(client.connect().sync());
+        } finally {
+            LazyClient.shutDown(client);
         }
     }
 }

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.LockRequest;
 import io.distributedlock.engine.LockEngine;
-import io.distributedlock.redis.internal.connection.LazyClient;
 import io.distributedlock.redis.internal.connection.RedisAddress;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
@@ -55,8 +54,7 @@ class RedisClusterTests extends ClosingTests {
     }
 
     private RedisCommands<String, String> at(RedisURI server) {
-        RedisClient client = RedisClient.create(server);
-        closedAfterTheTest(() -> LazyClient.shutDown(client));
+        RedisClient client = closedAfterTheTest(RedisClient.create(server));
         return client.connect().sync();
     }
 

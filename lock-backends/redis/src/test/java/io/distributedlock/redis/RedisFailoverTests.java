@@ -4,7 +4,6 @@ import static io.distributedlock.redis.TestClaims.claim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.distributedlock.redis.internal.connection.LazyClient;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
 import io.distributedlock.testserver.ContendedLock;
@@ -63,8 +62,7 @@ class RedisFailoverTests extends AbstractRedisTests {
     @Tag("faults")
     void aServerThatHangsIsLeftAsSoonAsItsAddressLeadsToAnother() throws Exception {
         TcpProxy service = closedAfterTheTest(new TcpProxy(redis.uri.getPort()));
-        RedisClient client = RedisClient.create("redis://" + service.address());
-        closedAfterTheTest(() -> LazyClient.shutDown(client));
+        RedisClient client = closedAfterTheTest(RedisClient.create("redis://" + service.address()));
         RedisLockBackend backend = closedAfterTheTest(
                 RedisLockBackend.builder(() -> client, "the service").build());
         held(backend::acquire, claim("opens the connection", LONG, Duration.ZERO));

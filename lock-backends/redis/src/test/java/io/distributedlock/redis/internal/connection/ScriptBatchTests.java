@@ -33,8 +33,7 @@ class ScriptBatchTests extends AbstractRedisTests {
 
     @BeforeEach
     void connect() {
-        RedisClient client = RedisClient.create(redis.uri);
-        closedAfterTheTest(() -> LazyClient.shutDown(client));
+        RedisClient client = closedAfterTheTest(RedisClient.create(redis.uri));
         connection = client.connect();
         Script.load(connection.async());
         inbox = redis.keys.inbox("test", false);

@@ -56,8 +56,8 @@ class SentinelWatchTests extends ClosingTests {
     }
 
     private RedisSentinelCommands<String, String> sentinel(int number) {
-        RedisClient client = RedisClient.create(uri.getSentinels().get(number));
-        closedAfterTheTest(() -> LazyClient.shutDown(client));
+        RedisClient client =
+                closedAfterTheTest(RedisClient.create(uri.getSentinels().get(number)));
         return client.connectSentinel().sync();
     }
 

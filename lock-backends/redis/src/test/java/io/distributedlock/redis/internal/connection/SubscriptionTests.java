@@ -111,9 +111,8 @@ class SubscriptionTests extends AbstractRedisTests {
     @ParameterizedTest
     @EnumSource
     void aPingIsAnsweredBetweenMessages(ProtocolVersion protocol) throws Exception {
-        RedisClient speaking = RedisClient.create();
+        RedisClient speaking = closedAfterTheTest(RedisClient.create());
         speaking.setOptions(ClientOptions.builder().protocolVersion(protocol).build());
-        closedAfterTheTest(() -> LazyClient.shutDown(speaking));
         Subscription subscription = Subscription.source(ConnectionProvider.given(() -> speaking, redis.uri))
                 .open(CHANNEL, messages::add, lost::add);
 
