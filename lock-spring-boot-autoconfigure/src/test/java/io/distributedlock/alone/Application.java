@@ -122,6 +122,10 @@ final class Application implements AutoCloseable {
     final R2dbcTransactionManager reactiveTransactions = new R2dbcTransactionManager(reactiveConnections);
 
     void start(boolean hasLibrary, Collection<Class<?>> beans) throws ClassNotFoundException {
+        start(Infrastructure.class, hasLibrary, beans);
+    }
+
+    void start(Class<?> infrastructure, boolean hasLibrary, Collection<Class<?>> beans) throws ClassNotFoundException {
         jdbc.execute("create table written (id varchar(40)); create index on written (id)");
         observations.observationConfig().observationHandler(any -> true);
         TestPropertyValues.of("lock.backend=memory", "lock.shutdown-timeout=1s").applyTo(context);
@@ -132,7 +136,7 @@ final class Application implements AutoCloseable {
         context.registerBean("jdbc", PlatformTransactionManager.class, transactions::getTransactionManager);
         context.registerBean("r2dbc", R2dbcTransactionManager.class, () -> reactiveTransactions);
         context.registerBean(CacheManager.class, () -> new ConcurrentMapCacheManager());
-        context.register(Infrastructure.class, Services.class, Aspects.Outside.class, Aspects.Inside.class);
+        context.register(infrastructure, Services.class, Aspects.Outside.class, Aspects.Inside.class);
         context.register(HAS_RESILIENCE ? Class.forName(RESILIENCE) : SpringRetry.class);
         beans.forEach(context::register);
         if (hasLibrary) {

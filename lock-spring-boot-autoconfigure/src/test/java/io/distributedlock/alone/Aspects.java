@@ -21,7 +21,7 @@ public final class Aspects {
     public @interface Tenant {}
 
     @Retention(RetentionPolicy.RUNTIME)
-    @interface RepeatOutside {}
+    public @interface RepeatOutside {}
 
     @Retention(RetentionPolicy.RUNTIME)
     @interface RepeatInside {}

@@ -7,6 +7,7 @@ import java.lang.invoke.MethodHandles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -27,7 +28,7 @@ final class Beans {
             import org.springframework.cache.annotation.Cacheable;
             import org.springframework.context.event.EventListener;
             import org.springframework.scheduling.annotation.*;
-            import org.springframework.security.access.prepost.PreAuthorize;
+            import org.springframework.security.access.prepost.*;
             import org.springframework.transaction.annotation.*;
             import org.springframework.transaction.event.TransactionalEventListener;
             import org.springframework.validation.annotation.Validated;
@@ -53,23 +54,44 @@ final class Beans {
         Stream.of(Job.values())
                 .filter(job -> !job.kind.isKotlin())
                 .forEach(job -> job.declarations().forEach(declared -> source.append(method(job, declared))));
-        Path file = Files.writeString(directory.resolve("Generated.java"), source + "}");
-        assertThat(ToolProvider.getSystemJavaCompiler()
-                        .run(
-                                null,
-                                null,
-                                null,
-                                "-proc:none",
-                                "-parameters",
-                                "-d",
-                                directory.toString(),
-                                file.toString()))
-                .as("the compiler's exit code")
-                .isZero();
+        compile(directory, source + "}");
         for (Declared declared : Declared.values()) {
             called.put(declared, define(directory, "With" + declared));
         }
         jobs = define(directory, "AllJobs");
+    }
+
+    /** Returns, for each advice, a class with a method of each of the kinds. */
+    static Map<Outer, Class<?>> withOuterAdvice(Path directory, List<Kind> kinds)
+            throws IOException, IllegalAccessException {
+        StringBuilder source = new StringBuilder(IMPORTS);
+        for (Outer outer : Outer.available()) {
+            source.append("class Inside%s {%n".formatted(outer));
+            for (Kind kind : kinds) {
+                source.append("%s %s @Attempts.Locked public %s %s(Attempts work) { return work.%s(); }%n"
+                        .formatted(
+                                kind == Kind.ASYNC ? "@Async(\"usersExecutor\")" : "",
+                                annotations(kind, outer.annotations),
+                                kind.returnType,
+                                kind.methodName(),
+                                kind.body));
+            }
+            source.append("}\n");
+        }
+        compile(directory, source.toString());
+        Map<Outer, Class<?>> classes = new LinkedHashMap<>();
+        for (Outer outer : Outer.available()) {
+            classes.put(outer, define(directory, "Inside" + outer));
+        }
+        return classes;
+    }
+
+    private static void compile(Path directory, String source) throws IOException {
+        Path file = Files.writeString(directory.resolve("Generated.java"), source);
+        String[] arguments = {"-proc:none", "-parameters", "-d", directory.toString(), file.toString()};
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))
+                .as("the compiler's exit code")
+                .isZero();
     }
 
     private static Class<?> define(Path directory, String name) throws IOException, IllegalAccessException {
@@ -89,7 +111,7 @@ final class Beans {
                 .formatted(
                         trigger,
                         declared.attributes,
-                        annotations(kind, declared),
+                        annotations(kind, declared.annotations),
                         kind.returnType,
                         kind.methodName(),
                         declared == Declared.VALID ? "@jakarta.validation.Valid" : "",
@@ -107,7 +129,7 @@ final class Beans {
                         name,
                         job == Job.HELD ? "12h" : "0s",
                         job.takesOver(),
-                        annotations(job.kind, declared),
+                        annotations(job.kind, declared.annotations),
                         job.kind.isStream() ? job.kind.returnType : "void",
                         name,
                         job.kind.isStream() ? "return" : "",
@@ -115,11 +137,10 @@ final class Beans {
                         job.kind.body);
     }
 
-    private static String annotations(Kind kind, Declared declared) {
+    private static String annotations(Kind kind, String declared) {
         String manager = kind.isStream() ? "\"r2dbc\"" : "\"jdbc\"";
         String propagation = kind == Kind.TRANSACTION_LISTENER ? ", propagation = Propagation.REQUIRES_NEW" : "";
-        return declared.annotations
-                .replace("(TM", "(value = TM")
+        return declared.replace("(TM", "(value = TM")
                 .replace("TM", manager + propagation)
                 .replace("RETRYABLE", RETRYABLE);
     }

@@ -35,11 +35,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.aop.framework.Advised;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aot.AotDetector;
 import org.springframework.aot.generate.DefaultGenerationContext;
@@ -189,6 +191,14 @@ class AheadOfTimeTests {
                     work.cached();
                     work.cached();
                     assertThat(steps).containsExactly("lock", "body", "unlock", "lock", "unlock");
+
+                    steps.clear();
+                    ((Advised) work).addAdvice(0, (MethodInterceptor) call -> {
+                        call.proceed();
+                        return call.proceed();
+                    });
+                    work.cached();
+                    assertThat(steps).containsExactly("lock", "unlock", "lock", "unlock");
                 },
                 beans);
     }
