@@ -2,12 +2,10 @@ package io.distributedlock.aop;
 
 import io.distributedlock.Lease;
 import io.distributedlock.internal.fencing.ReactiveTransactionRegistry;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
@@ -16,17 +14,21 @@ import org.springframework.transaction.TransactionExecutionListener;
 final class OpenReactiveTransactions implements TransactionExecutionListener {
 
     private final Map<TransactionExecution, List<Lease>> beginning = Collections.synchronizedMap(new WeakHashMap<>());
-    private final Supplier<List<Lease>> current;
+    private final CommitCheck check;
 
-    /** @param current the leases of the calling thread */
-    OpenReactiveTransactions(Supplier<List<Lease>> current) {
-        this.current = current;
+    OpenReactiveTransactions(CommitCheck check) {
+        this.check = check;
+    }
+
+    /** Application contexts may share a transaction manager, and each has its own locks. */
+    boolean belongsTo(CommitCheck ofContext) {
+        return check.equals(ofContext);
     }
 
     /** The leases are read here, because afterBegin runs on a thread of the database client. */
     @Override
     public void beforeBegin(TransactionExecution transaction) {
-        List<Lease> leases = new ArrayList<>(current.get());
+        List<Lease> leases = check.currentLeases();
         for (LockScope scope = LockScope.innermost(); scope != null; scope = scope.outer()) {
             leases.addAll(scope.leases().all());
         }

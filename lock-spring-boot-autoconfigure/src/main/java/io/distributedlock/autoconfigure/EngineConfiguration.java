@@ -35,6 +35,12 @@ class EngineConfiguration extends EarlyConfiguration {
         return new EpochPostProcessor(epoch());
     }
 
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    EarlyBeansPostProcessor distributedLockEarlyBeansPostProcessor() {
+        return new EarlyBeansPostProcessor(beans(), mocks());
+    }
+
     /** A fallback, so that an application can inject its own listener by type. */
     @Bean
     @Fallback

@@ -15,13 +15,14 @@ import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.core.Ordered;
 import org.springframework.util.ReflectionUtils;
 
 /**
  * Warns about locked init and destroy methods, which Spring calls on the bean itself. They are not rejected, because
  * their lock may be meant for other callers, as with {@code close()} or a {@code refresh()} that is also scheduled.
  */
-public final class CallbackCheck implements BeanPostProcessor {
+public final class CallbackCheck implements BeanPostProcessor, Ordered {
 
     private static final Logger log = LoggerFactory.getLogger("io.distributedlock");
     private static final String FIX =
@@ -35,6 +36,12 @@ public final class CallbackCheck implements BeanPostProcessor {
     public CallbackCheck(ConfigurableListableBeanFactory beans, LockedMethods methods) {
         this.beans = beans;
         this.methods = methods;
+    }
+
+    /** Ordered like the auto-proxy creator, so that it sees every bean that gets a proxy. */
+    @Override
+    public int getOrder() {
+        return LOWEST_PRECEDENCE;
     }
 
     @Override
