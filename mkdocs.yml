@@ -84,6 +84,7 @@ nav:
       - reference/waiting.md
       - reference/holding.md
       - reference/asynchronous.md
+      - reference/digests.md
       - reference/stores.md
       - versions.md
       - glossary.md
