@@ -2,12 +2,14 @@ package io.distributedlock.internal.name;
 
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.springframework.expression.spel.SpelNode;
 import org.springframework.expression.spel.ast.BeanReference;
 import org.springframework.expression.spel.ast.CompoundExpression;
 import org.springframework.expression.spel.ast.MethodReference;
+import org.springframework.expression.spel.ast.OpPlus;
 import org.springframework.expression.spel.ast.PropertyOrFieldReference;
 import org.springframework.expression.spel.ast.StringLiteral;
 import org.springframework.expression.spel.ast.TypeReference;
@@ -28,6 +30,8 @@ record BareExpression(String fix, boolean isCertain) {
 
     /** Text that is joined to an expression as if it were part of it. */
     private static final Pattern CONCATENATED = Pattern.compile("^'[^']*'\\s*\\+\\s*#\\{|}\\s*\\+\\s*'[^']*'");
+
+    private static final Pattern PLAIN_TEXT = Pattern.compile("([^#{}']|(?<=\\$)\\{[^{}]*})*");
 
     static Optional<BareExpression> of(String name) {
         boolean hasBraces = name.contains("#{");
@@ -53,8 +57,27 @@ record BareExpression(String fix, boolean isCertain) {
         return isCertain
                         || has(root, StringLiteral.class)
                         || (has(root, BeanReference.class) && root.getChildCount() > 0)
-                ? Optional.of(new BareExpression("#{" + spel + "}", isCertain && !hasBraces))
+                ? Optional.of(new BareExpression(
+                        joinsText(root) ? template(root) : "#{" + spel + "}", isCertain && !hasBraces))
                 : Optional.empty();
+    }
+
+    /** Whether a {@code +} concatenates. Without a string among its operands, it may add numbers. */
+    private static boolean joinsText(SpelNode node) {
+        return node instanceof OpPlus
+                && children(node).anyMatch(child -> child instanceof StringLiteral || joinsText(child));
+    }
+
+    /** Gives each operand its own braces, because SpEL joins null and blank values without an error. */
+    private static String template(SpelNode node) {
+        if (joinsText(node)) {
+            return children(node).map(BareExpression::template).collect(Collectors.joining());
+        }
+        return node instanceof StringLiteral literal
+                        && literal.getLiteralValue().getValue() instanceof String text
+                        && PLAIN_TEXT.matcher(text).matches()
+                ? text
+                : "#{" + node.toStringAST() + "}";
     }
 
     /** SpEL reads {@code order-#id} as a subtraction from the property {@code order}. */

@@ -68,17 +68,19 @@ class PastedKeyTests {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "#id | 7",
-                "'order:' + #id | order:7",
-                "'order:'.concat(#note) | order:gift",
-                "'cart:' + @users.toUpperCase() | cart:ANN",
-                "'cart:' + @users | cart:ann",
-                "@users.toUpperCase() | ANN",
-                "T(java.lang.Math).abs(-3) | 3",
-                "#root.args[1] | gift"
+                "#id | #{#id} | 7",
+                "'order:' + #id | order:#{#id} | order:7",
+                "'a b/' + #id + ':' + #note.substring(1) | a b/#{#id}:#{#note.substring(1)} | a b/7:ift",
+                "#id + 1 + ':' + #note?.length() | #{(#id + 1)}:#{#note?.length()} | 8:4",
+                "'{' + #id + '}' | #{'{'}#{#id}#{'}'} | {7}",
+                "'order:'.concat(#note) | #{'order:'.concat(#note)} | order:gift",
+                "'cart:' + @users.toUpperCase() | cart:#{@users.toUpperCase()} | cart:ANN",
+                "'cart:' + @users | cart:#{@users} | cart:ann",
+                "@users.toUpperCase() | #{@users.toUpperCase()} | ANN",
+                "T(java.lang.Math).abs(-3) | #{T(java.lang.Math).abs(-3)} | 3",
+                "#root.args[1] | #{#root.args[1]} | gift"
             })
-    void expressionIsRefusedWithATextThatWorks(String pasted, String lock) {
-        String fix = "#{" + pasted + "}";
+    void expressionIsRefusedWithATextThatWorks(String pasted, String fix, String lock) {
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> names(pasted))
@@ -93,7 +95,7 @@ class PastedKeyTests {
             value = {
                 "'orders' | #{'orders'} | 'orders'",
                 "@users.bytes | #{@users.bytes} | @users.bytes",
-                "'order:' + #{#id} | #{'order:' + #id} | 'order:' + 7"
+                "'order:' + #{#id} | order:#{#id} | 'order:' + 7"
             })
     void nameThatMayBeTextKeepsItsLockAndIsOnlyWarnedAbout(String name, String fix, String lock) {
         assertThat(BareExpression.of(name)).contains(new BareExpression(fix, false));
