@@ -2,12 +2,14 @@ package io.distributedlock.aop;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.springframework.core.Ordered;
+import org.springframework.transaction.reactive.TransactionContext;
 import org.springframework.transaction.reactive.TransactionSynchronization;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import reactor.core.Disposable;
@@ -37,12 +39,14 @@ final class OmittedCompletion implements TransactionSynchronization, Ordered {
     }
 
     /** Returns the one instance for the active transaction. */
-    static OmittedCompletion of(TransactionSynchronizationManager around) {
-        for (TransactionSynchronization callback : around.getSynchronizations()) {
+    static OmittedCompletion of(TransactionContext context) {
+        // Not through the manager, which copies and sorts all callbacks each time.
+        for (TransactionSynchronization callback : Objects.requireNonNull(context.getSynchronizations())) {
             if (callback instanceof OmittedCompletion registered) {
                 return registered;
             }
         }
+        TransactionSynchronizationManager around = new TransactionSynchronizationManager(context);
         OmittedCompletion created = new OmittedCompletion(around);
         around.registerSynchronization(created);
         return created;

@@ -13,11 +13,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.springframework.core.Ordered;
 import org.springframework.r2dbc.connection.R2dbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.reactive.TransactionSynchronization;
@@ -25,6 +27,7 @@ import org.springframework.transaction.reactive.TransactionSynchronizationManage
 import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
@@ -36,6 +39,10 @@ class OmittedCompletionTests {
     private static final Duration SOON = Duration.ofSeconds(30);
 
     static class Orders {
+        @DistributedLock("item:#{#item}")
+        public Mono<Void> reserve(int item) {
+            return Mono.empty();
+        }
 
         @DistributedLock("order")
         public <T> Mono<T> locked(Supplier<Mono<T>> work) {
@@ -173,5 +180,22 @@ class OmittedCompletionTests {
             assertThat(kept).hasSize(1);
             assertThat(at.locks.inspect("order").note().text()).isEqualTo("sold");
         });
+    }
+
+    @Test
+    void lockedCallsDoNotSortTheCallbacksOfTheirTransaction() {
+        AtomicInteger comparisons = new AtomicInteger();
+        class Counting implements TransactionSynchronization, Ordered {
+            @Override
+            public int getOrder() {
+                comparisons.incrementAndGet();
+                return 0;
+            }
+        }
+        with(at -> at.inTransaction(TransactionSynchronizationManager.forCurrentTransaction()
+                        .doOnNext(active -> active.registerSynchronization(new Counting()))
+                        .thenMany(Flux.range(0, 20).flatMap(at.orders::reserve))
+                        .then(Mono.fromRunnable(() -> assertThat(comparisons).hasValue(0))))
+                .block(SOON));
     }
 }
