@@ -83,6 +83,16 @@ final class Wiring extends EngineWiring {
     }
 
     @Override
+    public Duration grantedLeaseTime(Lease lease) {
+        return ((LeaseHandle) lease).lease().granted();
+    }
+
+    @Override
+    public boolean isRenewed(Lease lease) {
+        return ((LeaseHandle) lease).lease().isRenewed();
+    }
+
+    @Override
     public List<LockListener> ownListeners() {
         return ownListeners;
     }

@@ -50,6 +50,12 @@ public abstract class EngineWiring {
     /** Returns the request with the engine's lease time and maximum hold time, where it has none. */
     public abstract LockRequest withDefaults(LockRequest request);
 
+    /** Returns the lease time that the store has last granted. A session may make it shorter than requested. */
+    public abstract Duration grantedLeaseTime(Lease lease);
+
+    /** Whether the store has renewed a lease. A lock that was handed over is granted for a short time until then. */
+    public abstract boolean isRenewed(Lease lease);
+
     /** Returns the listeners that were passed to the builder. */
     public abstract List<LockListener> ownListeners();
 

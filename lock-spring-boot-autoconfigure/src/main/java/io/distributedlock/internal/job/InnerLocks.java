@@ -28,31 +28,39 @@ final class InnerLocks {
     }
 
     /**
-     * Waits for two fifths of the job's lease time, which is a little more than the renewal interval. The wait does not
-     * count towards the {@code maxHoldTime}.
+     * Waits for two fifths of the lease time that the store grants, which is a little more than the renewal interval.
+     * The wait does not count towards the {@code maxHoldTime}.
      *
      * @return {@code false} if the run must not start, because of a shutdown, an interrupt or the loss of its lock
      */
     static boolean awaitExpiry(JobSpec job, Lease lease, JobTimer timer, BooleanSupplier isStopping) {
-        LockRequest lock = EngineWiring.of(job.engine()).orElseThrow().withDefaults(job.lock());
-        Duration delay =
-                Objects.requireNonNull(lock.leaseTime()).multipliedBy(2).dividedBy(5);
+        EngineWiring engine = EngineWiring.of(job.engine()).orElseThrow();
+        LockRequest lock = engine.withDefaults(job.lock());
+        Duration requested = Objects.requireNonNull(lock.leaseTime());
         Duration maxHoldTime = lock.maxHoldTime();
-        long end = timer.nanoTime() + delay.toNanos();
+        long start = timer.nanoTime();
         try {
-            if (maxHoldTime != null && maxHoldTime.plus(delay).compareTo(LockRequest.MAX_DURATION) <= 0) {
-                lease.extend(maxHoldTime.plus(delay));
-            }
-            for (long left = delay.toNanos(); left > 0; left = end - timer.nanoTime()) {
+            long left;
+            while ((left = nanosLeft(engine, lease, requested, timer.nanoTime() - start)) > 0) {
                 if (isStopping.getAsBoolean() || Thread.currentThread().isInterrupted()) {
                     return false;
                 }
+                if (maxHoldTime != null && maxHoldTime.plusNanos(left).compareTo(LockRequest.MAX_DURATION) <= 0) {
+                    lease.extend(maxHoldTime.plusNanos(left));
+                }
                 timer.sleep(Duration.ofNanos(Math.min(left, POLL_INTERVAL.toNanos())));
             }
-            lease.ensureHeld();
             return true;
         } catch (LockLostException e) {
             return false;
         }
+    }
+
+    /** Only a renewal shows whether a short lease stays short, so the wait continues until there is one. */
+    private static long nanosLeft(EngineWiring engine, Lease lease, Duration requested, long waited) {
+        lease.ensureHeld();
+        long atLeast = engine.isRenewed(lease) ? 0 : POLL_INTERVAL.toNanos();
+        long ofGranted = engine.grantedLeaseTime(lease).toNanos() / 5 * 2 - waited;
+        return Math.min(requested.toNanos() / 5 * 2 - waited, Math.max(ofGranted, atLeast));
     }
 }

@@ -8,13 +8,22 @@ import io.distributedlock.Lease;
 import io.distributedlock.LockRequest;
 import io.distributedlock.Locking;
 import io.distributedlock.job.JobRecord.Outcome;
+import io.distributedlock.spi.LockBackend;
+import io.distributedlock.spi.LockClaim;
+import io.distributedlock.spi.LockGrant;
+import io.distributedlock.spi.Renewal;
+import io.distributedlock.spi.support.ForwardingLockBackend;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The locks that a job acquires while it runs can outlive its own lock after a crash. */
 class InnerLocksTests extends JobFixture {
@@ -144,5 +153,56 @@ class InnerLocksTests extends JobFixture {
 
         awaitRuns("one", "one");
         assertThat(one.sleptNanos).hasValue(0);
+    }
+
+    /** A session keeps the lease short. A hand-over shortens it only until the first renewal, which may be late. */
+    @ParameterizedTest
+    @CsvSource({"PT15S, PT10S", "PT5M, PT2M"})
+    @Tag("timing")
+    void waitFollowsTheLeaseThatTheStoreRenews(Duration renewed, Duration expected) {
+        lock = lock.leaseTime(Duration.ofMinutes(5));
+        die(DUE, dying -> {});
+        ShortLeases client = new ShortLeases(store.anotherClient());
+        Instance third = new Instance("third", client);
+        third.whileSleeping = () -> {
+            if (third.sleptNanos.get() == Duration.ofSeconds(10).toNanos()) {
+                await().atMost(Duration.ofSeconds(30)).until(() -> client.reply.getNumberOfDependents() > 0);
+                client.reply.complete(List.of(new Renewal.Renewed(System.nanoTime(), renewed)));
+            }
+        };
+        holdByADeadInstance();
+        third.runAt(DUE);
+
+        endTheDeadLease();
+
+        awaitRuns("dying", "third");
+        third.engine.close();
+        assertThat(third.sleptNanos).hasValue(expected.toNanos());
+    }
+
+    private static final class ShortLeases extends ForwardingLockBackend {
+        final CompletableFuture<List<Renewal>> reply = new CompletableFuture<>();
+        private final LockBackend store;
+
+        ShortLeases(LockBackend store) {
+            this.store = store;
+        }
+
+        @Override
+        protected LockBackend delegate() {
+            return store;
+        }
+
+        @Override
+        public CompletableFuture<Optional<LockGrant>> acquire(LockClaim claim) {
+            return super.acquire(claim)
+                    .thenApply(reply -> reply.map(grant -> new LockGrant(
+                            claim, grant.token(), grant.tokens(), grant.validFromNanos(), Duration.ofSeconds(15))));
+        }
+
+        @Override
+        public CompletableFuture<List<Renewal>> renew(List<LockGrant> grants) {
+            return reply;
+        }
     }
 }
