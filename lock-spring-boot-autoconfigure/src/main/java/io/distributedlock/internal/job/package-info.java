@@ -14,6 +14,7 @@
  *       in a {@code JobTask}. A {@code LockedJob} has the tasks of one method. {@code JobCheck} and {@code TaskCheck}
  *       reject jobs that cannot work, and {@code SharedLockWarning} reports those that skip each other.
  *   <li><b>Firing.</b> {@code Timetable} finds the {@code Due} time, and {@code Firing} carries it through the proxy.
+ *       {@code SkippedCallWarning} reports a firing that does only a part of its work.
  *   <li><b>Running.</b> {@code JobRuns} gets what to run as a {@code JobSpec} (name, schedule, lock), a
  *       {@code JobRunner} (this instance's task and scheduler) and a {@code JobBody} (the method). {@code SkipPolicy}
  *       decides whether the run is still pending. {@code ActiveRuns} and {@code JobShutdown} handle a shutdown.

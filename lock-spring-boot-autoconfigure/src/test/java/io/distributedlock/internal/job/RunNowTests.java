@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.ScheduledLock;
 import io.distributedlock.job.DueTime;
+import io.distributedlock.job.JobRecord;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import org.aspectj.lang.ProceedingJoinPoint;
@@ -16,11 +20,15 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.annotation.Order;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.config.CronTask;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
+import org.springframework.scheduling.support.SimpleTriggerContext;
 
 /** Calls of a job that only look like the late firing of another instance. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -48,6 +56,32 @@ class RunNowTests extends SpringJobFixture {
 
             assertThat(seen.all).containsExactly(Optional.of(DUE), Optional.of(DUE), Optional.of(DUE));
             assertThat(status(context).lastRun().began()).isEqualTo(DUE);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-600, false", "-600, true", "5, false"})
+    void previewOfTheNextRunsDoesNotTurnTheTimerIntoAButton(int second, boolean withOwnClock) {
+        application(Report.class).run(context -> {
+            scheduler.now = DUE.plusSeconds(second);
+            CronTask task = (CronTask) context.getBean(ScheduledTaskHolder.class)
+                    .getScheduledTasks()
+                    .iterator()
+                    .next()
+                    .getTask();
+            Instant next = scheduler.now;
+            for (int i = 0; i < 5; i++) {
+                var after = new SimpleTriggerContext(
+                        withOwnClock ? Clock.fixed(next, ZoneOffset.UTC) : scheduler.getClock());
+                after.update(next, next, next);
+                next = task.getTrigger().nextExecution(after);
+            }
+
+            fireAt(DUE.plusSeconds(10), context);
+
+            assertThat(status(context).lastRun())
+                    .extracting(JobRecord::due, JobRecord::began)
+                    .containsExactly(DUE, DUE.plusSeconds(10));
         });
     }
 
@@ -119,11 +153,59 @@ class RunNowTests extends SpringJobFixture {
 
     @ParameterizedTest
     @ValueSource(classes = {Billing.class, Report.class})
-    void aspectRunsTheJobForEachTenant(Class<?> job) {
+    void aspectRunsTheJobForEachTenant(Class<?> job, CapturedOutput log) {
         application(job, EachTenant.class).run(context -> {
             fireAt(DUE, context);
 
             assertThat(seen.all).isEqualTo(List.of(Optional.of(DUE), Optional.of(DUE), Optional.of(DUE)));
+            assertThat(log).doesNotContain("Skipped a call");
+        });
+    }
+
+    static class HeldImport extends Recording {
+        @Scheduled(cron = NIGHTLY)
+        @ScheduledLock(name = "job", minHoldTime = "1h", takeOver = true)
+        public void run() {
+            seen.all.add("run");
+        }
+    }
+
+    static class HeldReport extends Recording {
+        @Scheduled(cron = NIGHTLY)
+        @ScheduledLock(name = "job", minHoldTime = "1h")
+        public void run() {
+            seen.all.add("run");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {Import.class, HeldImport.class, HeldReport.class})
+    void jobThatSkipsItsOtherTenantsWarnsUnlessItSkipsAll(Class<?> job, CapturedOutput log) {
+        application(job, EachTenant.class).run(context -> {
+            fireAt(DUE, context);
+            fireAt(DUE, context);
+
+            assertThat(seen.all).hasSize(1);
+            assertThat(log).containsOnlyOnce("Order that aspect inside the lock: remove its @Order");
+        });
+    }
+
+    @Aspect
+    static class EachTenantWithoutOrder {
+        @Around("execution(public void run()) && within(io.distributedlock.internal.job.RunNowTests.*)")
+        public void each(ProceedingJoinPoint job) throws Throwable {
+            new EachTenant().each(job);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {Import.class, HeldImport.class, HeldReport.class})
+    void aspectInsideTheLockReachesEachTenant(Class<?> job, CapturedOutput log) {
+        application(job, EachTenantWithoutOrder.class).run(context -> {
+            fireAt(DUE, context);
+
+            assertThat(seen.all).hasSize(3);
+            assertThat(log).doesNotContain("Skipped a call");
         });
     }
 
