@@ -58,7 +58,7 @@ public final class Attempts {
     private final Situation situation;
     private final AtomicInteger runs = new AtomicInteger();
     private final Set<String> faults = new ConcurrentSkipListSet<>();
-    private volatile CompletableFuture<Lease> other = new CompletableFuture<>();
+    private final CompletableFuture<Lease> other = new CompletableFuture<>();
 
     Attempts(LockManager locks, LockManager otherInstance, Situation situation) {
         this.locks = locks;
@@ -99,7 +99,8 @@ public final class Attempts {
     }
 
     private String work() {
-        if (other.isDone() || otherInstance.inspect(lock).holders().isEmpty()) {
+        if ((other.isDone() && other.join().isHeld())
+                || otherInstance.inspect(lock).holders().isEmpty()) {
             faults.add("worked without its lock");
         }
         if (runs.incrementAndGet() > 1 || situation == Situation.FREE) {
@@ -114,7 +115,9 @@ public final class Attempts {
     }
 
     private void requestOnOtherInstance() {
-        other = otherInstance.acquireAsync(LockRequest.of(lock).waitTime(Duration.ofMinutes(1)));
+        otherInstance
+                .acquireAsync(LockRequest.of(lock).waitTime(Duration.ofMinutes(1)))
+                .thenAccept(other::complete);
     }
 
     /** Returns the violations of the rule, and anything else that would keep the scenario from testing it. */
