@@ -47,7 +47,8 @@ abstract class JdbcFenceRaceContract extends JdbcFenceContract {
     @Test
     void holderCreatesAnOldMarkAgainThatTheCleanerDeletes() {
         createOldMarks(fence);
-        JdbcFence slow = fenceThatRunsBefore(database.dialect.isInnoDb() ? "insert" : "update", () -> clean(fence));
+        boolean insertsFirst = database.dialect.isInnoDb() || database.dialect == FenceDialect.POSTGRESQL;
+        JdbcFence slow = fenceThatRunsBefore(insertsFirst ? "insert" : "update", () -> clean(fence));
 
         slow.enter("order", token(6, "b"));
 
