@@ -24,6 +24,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
@@ -326,5 +328,21 @@ class JdbcLockAutoConfigurationTests {
         application
                 .withPropertyValues("spring.datasource.url=jdbc:postgresql://127.0.0.1:1/none")
                 .run(context -> assertThat(context).hasNotFailed().hasSingleBean(LockBackend.class));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 64})
+    void instancesWithDifferentNumbersOfConnectionsShareTheTable(int connections) {
+        application.withPropertyValues("lock.jdbc.connections=" + connections).run(one -> {
+            one.getBean(LockBackend.class).check().join();
+            int all = connections + 2; // one of the pool, and one that keeps the database in memory
+            await().untilAsserted(() ->
+                    assertThat(rows(one, "information_schema.sessions")).isEqualTo(all));
+
+            try (Lease lease = locks(one).acquire(ORDER)) {
+                application.run(
+                        two -> assertThat(Locking.isFree("order", locks(two))).isFalse());
+            }
+        });
     }
 }

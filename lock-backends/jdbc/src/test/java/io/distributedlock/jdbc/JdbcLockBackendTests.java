@@ -1,6 +1,7 @@
 package io.distributedlock.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -140,5 +141,15 @@ class JdbcLockBackendTests {
 
     private int rows() throws SQLException {
         return database.count(TestDatabase.TABLE);
+    }
+
+    @Test
+    void numberOfConnectionsOutsideTheRangeIsRefused() {
+        for (int connections : List.of(0, 65)) {
+            assertThatIllegalArgumentException()
+                    .isThrownBy(
+                            () -> new JdbcLockBackend(TestDatabase.h2(), "test", TestDatabase.TABLE, null, connections))
+                    .withMessageContainingAll("connections=" + connections, "from 1 to 64");
+        }
     }
 }

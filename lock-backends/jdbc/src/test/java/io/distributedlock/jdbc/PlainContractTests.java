@@ -76,4 +76,17 @@ class PlainContractTests {
                     .fixture();
         }
     }
+
+    @Nested
+    @Tag("stores")
+    class WithTenConnections extends LockBackendContract {
+        @RegisterExtension
+        static final PostgresServerExtension postgres = PostgresServerExtension.own();
+
+        @Override
+        protected BackendFixture newFixture() {
+            return PlainDatabase.at(postgres.url(), PlainDatabase.POSTGRES_CLOCK)
+                    .fixture(10);
+        }
+    }
 }

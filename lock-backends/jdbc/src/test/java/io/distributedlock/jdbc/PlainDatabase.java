@@ -125,8 +125,15 @@ record PlainDatabase(TestDatabase source, @Nullable String dialect) {
     }
 
     BackendFixture fixture() {
+        return fixture(2);
+    }
+
+    BackendFixture fixture(int connections) {
         String namespace = "test-" + UUID.randomUUID();
-        return new JdbcFixture(source, namespace, connections -> checked(backend(connections, namespace))) {
+        return new JdbcFixture(
+                source,
+                namespace,
+                database -> checked(new JdbcLockBackend(database, namespace, TABLE, dialect, connections))) {
             @Override
             public void loseData() throws SQLException {
                 // By key, because a delete that scans the table can deadlock with other clauses in Derby.

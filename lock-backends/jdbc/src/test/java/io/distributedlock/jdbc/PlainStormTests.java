@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The storm on the plain dialect, with a server that crashes. */
+/** The storm on the plain dialect, with ten connections for each instance and a server that crashes. */
 @Tag("faults")
 @Tag("stores")
 class PlainStormTests implements StormTests {
@@ -18,8 +18,15 @@ class PlainStormTests implements StormTests {
 
     /** @param arguments URL of the database, namespace */
     public static void main(String[] arguments) throws Exception {
-        StormProcess.run(new JdbcLockBackend(
-                new TestDatabase(arguments[0]), arguments[1], PlainDatabase.TABLE, PlainDatabase.POSTGRES_CLOCK));
+        StormProcess.run(backend(new TestDatabase(arguments[0]), arguments[1]));
+    }
+
+    private static JdbcLockBackend backend(TestDatabase database, String namespace) {
+        try {
+            return new JdbcLockBackend(database, namespace, PlainDatabase.TABLE, PlainDatabase.POSTGRES_CLOCK, 10);
+        } catch (NoSuchMethodError inTheReleasedVersion) {
+            return new JdbcLockBackend(database, namespace, PlainDatabase.TABLE, PlainDatabase.POSTGRES_CLOCK);
+        }
     }
 
     @Override

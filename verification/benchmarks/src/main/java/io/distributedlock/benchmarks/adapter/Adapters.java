@@ -66,11 +66,9 @@ public final class Adapters {
                     POSTGRESQL,
                     Set.of(OURS, TOKENS, WAITS),
                     address -> Ours.onDatabase(Postgres.unpooled(address))),
-            new Adapter(
-                    "ours-plain-sql",
-                    POSTGRESQL,
-                    Set.of(OURS, TOKENS, WAITS),
-                    address -> Ours.onPlainSql(Postgres.unpooled(address))),
+            plainSql("ours-plain-sql", 2),
+plainSql("ours-plain-sql-10", 10),
+plainSql("ours-plain-sql-20", 20),
             new Adapter("integration-postgresql", POSTGRESQL, Set.of(WAITS), IntegrationJdbcLocks::new),
             new Adapter(
                     "shedlock-postgresql",
@@ -120,4 +118,8 @@ public final class Adapters {
                 .orElseThrow(() -> new IllegalArgumentException("Unknown adapter '" + name + "'; choose from "
                         + ALL.stream().map(Adapter::name).toList()));
     }
+
+private static Adapter plainSql(String name, int connections) {
+return new Adapter(name, POSTGRESQL, Set.of(OURS, TOKENS, WAITS), address -> Ours.onPlainSql(Postgres.unpooled(address), connections));
+}
 }

@@ -71,9 +71,9 @@ final class Ours implements LockKinds {
         return new Ours(new JdbcLockBackend(database, NAMESPACE, "distributed_lock"), UnaryOperator.identity());
     }
 
-    static Ours onPlainSql(DataSource database) {
+    static Ours onPlainSql(DataSource database, int connections) {
         return new Ours(
-                new JdbcLockBackend(database, NAMESPACE, "plain_lock", "select clock_timestamp() at time zone 'utc'"),
+                new JdbcLockBackend(database, NAMESPACE, "plain_lock", "select clock_timestamp() at time zone 'utc'", connections),
                 UnaryOperator.identity());
     }
 
