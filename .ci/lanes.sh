@@ -20,7 +20,7 @@ with_boot() { # VERSION TESTS ARGUMENT...
 
 # The slow tests are divided by package. `applications` runs all packages that no other lane names.
 core_packages=(election engine spi testkit testserver redis zookeeper)
-other_packages=(etcd mongodb jdbc faults)
+other_packages=(etcd mongodb jdbc fencing/jdbc faults)
 
 slow_tests_in() { # PACKAGE...
   step "Slow tests in: $*"
@@ -81,8 +81,8 @@ lane_mongodb() {
 }
 
 lane_databases() {
-  slow_tests_in jdbc
-  expect_tests $journal DatabaseMixedVersionTests,DatabaseStormTests
+  slow_tests_in jdbc fencing/jdbc
+  expect_tests $journal DatabaseMixedVersionTests,DatabaseStormTests,AgedTableTests,AgedFenceTests
 }
 
 lane_faults() {
@@ -104,7 +104,7 @@ lane_server-versions() {
   on Redis-8 $servers/redis-server/bin "$redis,RedisStormTests,RedisRestartTests"
   on Valkey $servers/valkey-server/bin "$redis,RedisStormTests,RedisRestartTests"
   on PostgreSQL-18 $servers/postgresql/bin \
-    'Server*ContractTests$OnPostgres,DatabaseStormTests$OnPostgres,RestartTests$OnPostgres,JdbcFenceOnPostgresTests'
+    'Server*ContractTests$OnPostgres,DatabaseStormTests$OnPostgres,RestartTests$OnPostgres,JdbcFenceOnPostgresTests,Aged*Tests'
 }
 
 lane_jdk25() {

@@ -208,7 +208,7 @@ final class PlainTable extends LockTable {
     @Override
     PreparedStatement limited(PreparedStatement statement) throws SQLException {
         statement.setQueryTimeout(TIMEOUT_SECONDS);
-        return statement;
+        return super.limited(statement);
     }
 
     private PreparedStatement bound(String text, Object... values) throws SQLException {

@@ -27,7 +27,7 @@ final class PlainTables {
      * @return empty for a database with its own dialect
      * @throws IllegalStateException if the database is not supported, or fails the check
      */
-    Optional<LockTable> open(Connection connection, String name) throws SQLException {
+    Optional<LockTable> open(Connection connection, SessionSettings settings, String name) throws SQLException {
         DatabaseMetaData database = connection.getMetaData();
         Optional<PlainSql> sql = PlainSql.forLocks(connection, name, chosen);
         if (sql.isEmpty()) {
@@ -37,9 +37,13 @@ final class PlainTables {
             return Optional.empty();
         }
         if (database.supportsTransactionIsolationLevel(Connection.TRANSACTION_READ_COMMITTED)) {
-            connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+            settings.setReadCommitted();
         }
         PlainTable table = new PlainTable(connection, sql.get(), name);
+        if (SqlDialect.of(database) == SqlDialect.POSTGRESQL
+                && !(PostgresSession.isExclusive(connection) && settings.disableScans())) {
+            table.planEachTime();
+        }
         checkOnce(table);
         return Optional.of(table);
     }

@@ -1,5 +1,6 @@
 package io.distributedlock.jdbc;
 
+import java.sql.Array;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -24,6 +25,18 @@ final class TableCleanup {
             select name, version from %1$s force index (primary) where %2$s limit %3$d for update skip locked
         ) as unlocked
         straight_join %1$s force index (primary) on %1$s.name = unlocked.name and %1$s.version = unlocked.version\
+        """;
+
+    /**
+     * Each array is built once, and the planner assumes that it is short. It would scan the table for a long list, and
+     * with outdated statistics it would run the subquery of a join again for each row.
+     */
+    private static final String POSTGRES_DELETE_ALL = """
+        delete from %1$s
+        where version = any (?::bigint[]) and name = any (array(
+            select name from %1$s
+            where version = any (?::bigint[]) and name = any (array(select unnest(?::text[])))
+            for update skip locked))\
         """;
 
     private final LockTable table;
@@ -59,6 +72,8 @@ final class TableCleanup {
         }
         if (table.dialect() == SqlDialect.H2) {
             deleteEach(free);
+        } else if (!free.isEmpty() && table.dialect() == SqlDialect.POSTGRESQL) {
+            deleteInPostgres(free);
         } else if (!free.isEmpty()) {
             deleteAll(free);
         }
@@ -76,25 +91,28 @@ final class TableCleanup {
         }
     }
 
+    private void deleteInPostgres(Map<String, Long> versions) throws SQLException {
+        PreparedStatement delete = table.prepare(POSTGRES_DELETE_ALL);
+        Array listed =
+                table.connection().createArrayOf("bigint", versions.values().toArray());
+        delete.setArray(1, listed);
+        delete.setArray(2, listed);
+        delete.setArray(
+                3, table.connection().createArrayOf("text", versions.keySet().toArray()));
+        table.commit(delete, delete::executeUpdate);
+    }
+
     private void deleteAll(Map<String, Long> versions) throws SQLException {
         int count = versions.size();
         String parameters = String.join(", ", Collections.nCopies(count, "?"));
-        String listed = LISTED.formatted(parameters);
-        boolean joins = table.dialect().writesRowsInOneStatement();
-        String sql = joins
-                ? DELETE_ALL.formatted(table.name(), listed, count)
-                : ("delete from %1$s where name in " + LockTable.UNLOCKED.formatted(listed) + " and version in (%2$s)")
-                        .formatted(table.name(), parameters);
+        String sql = DELETE_ALL.formatted(table.name(), LISTED.formatted(parameters), count);
         try (PreparedStatement delete = table.connection().prepareStatement(sql)) {
             int column = 0;
             for (Map.Entry<String, Long> row : versions.entrySet()) {
                 delete.setString(++column, row.getKey());
                 delete.setLong(count + column, row.getValue());
-                if (!joins) {
-                    delete.setLong(2 * count + column, row.getValue());
-                }
             }
-            table.commit(table.limited(delete), delete::executeUpdate);
+            table.commit(delete, delete::executeUpdate);
         }
     }
 }

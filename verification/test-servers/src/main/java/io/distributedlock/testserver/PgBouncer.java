@@ -83,6 +83,15 @@ public final class PgBouncer implements AutoCloseable {
         return url;
     }
 
+    /**
+     * Returns the JDBC URL with the driver's defaults. PgBouncer supports prepared statements by default from 1.24 on.
+     *
+     * @return the URL, with which the driver prepares a statement on the server at its fifth execution
+     */
+    public String urlWithPreparedStatements() {
+        return url.replace("&prepareThreshold=0", "");
+    }
+
     @Override
     public void close() throws IOException {
         process.close();

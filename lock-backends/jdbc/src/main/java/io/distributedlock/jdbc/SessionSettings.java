@@ -1,0 +1,147 @@
+package io.distributedlock.jdbc;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import java.sql.Statement;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * Changes the settings of a connection, and restores them before it is closed: it may return to a pool that the
+ * application uses too.
+ */
+final class SessionSettings {
+
+    private interface Undo {
+        void run() throws SQLException;
+    }
+
+    private final Connection connection;
+    private final Deque<Undo> changes = new ArrayDeque<>();
+
+    SessionSettings(Connection connection) {
+        this.connection = connection;
+    }
+
+    void setNetworkTimeout(int millis) throws SQLException {
+        try {
+            int before = connection.getNetworkTimeout();
+            connection.setNetworkTimeout(Runnable::run, millis);
+            changes.push(() -> connection.setNetworkTimeout(Runnable::run, before));
+        } catch (SQLFeatureNotSupportedException embedded) {
+            // The plain dialect also gives each statement a timeout.
+        }
+    }
+
+    void enableAutoCommit() throws SQLException {
+        if (!connection.getAutoCommit()) {
+            connection.setAutoCommit(true);
+            changes.push(() -> connection.setAutoCommit(false));
+        }
+    }
+
+    void setReadCommitted() throws SQLException {
+        int before = connection.getTransactionIsolation();
+        connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+        if (before != Connection.TRANSACTION_READ_COMMITTED) {
+            changes.push(() -> connection.setTransactionIsolation(before));
+        }
+    }
+
+    /**
+     * Sets a timeout for locks that statements cannot skip, such as table locks and gap locks. The timeout has to be on
+     * the server: a waiting statement outlives its closed connection, and further attempts would exhaust the server's
+     * connections.
+     */
+    void prepareFor(SqlDialect dialect) throws SQLException {
+        setReadCommitted();
+        if (dialect == SqlDialect.POSTGRESQL) {
+            setInPostgres("lock_timeout", "100");
+        } else if (dialect == SqlDialect.H2) {
+            Object before = read("select lock_timeout()")[0];
+            execute("set lock_timeout 100");
+            changes.push(() -> execute("set lock_timeout " + before));
+        } else {
+            // Without strict mode, the server cuts off a value that does not fit. Safe updates reject the statement of
+            // a batch.
+            String names =
+                    "set lock_wait_timeout = %s, innodb_lock_wait_timeout = %s, sql_safe_updates = %s, sql_mode = ";
+            Object[] before =
+                    read("select @@lock_wait_timeout, @@innodb_lock_wait_timeout, @@sql_safe_updates, @@sql_mode");
+            execute(names.formatted(1, 1, 0) + "concat_ws(',', nullif(@@sql_mode, ''), 'STRICT_ALL_TABLES')");
+            changes.push(() -> execute((names + "'%s'").formatted(before)));
+        }
+    }
+
+    /**
+     * Makes PostgreSQL use the index even for a small table, because the plan stays cached while the table grows.
+     *
+     * @return false if the database only imitates PostgreSQL, and refuses the setting
+     */
+    boolean disableScans() throws SQLException {
+        try {
+            setInPostgres("enable_seqscan", "off");
+            // An unavoidable scan, as in a trigger, now looks so expensive that it would be compiled each time.
+            setInPostgres("jit", "off");
+            return true;
+        } catch (SQLException e) {
+            if (SqlFailures.isUnreachable(e)) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    private void setInPostgres(String name, String value) throws SQLException {
+        Object before = read("show " + name)[0];
+        execute("set %s = %s".formatted(name, value));
+        changes.push(() -> {
+            execute("reset " + name);
+            if (!before.equals(read("show " + name)[0])) { // the pool's init SQL had set it
+                execute("set %s = '%s'".formatted(name, before));
+            }
+        });
+    }
+
+    private Object[] read(String query) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(query)) {
+            row.next();
+            Object[] values = new Object[row.getMetaData().getColumnCount()];
+            for (int i = 0; i < values.length; i++) {
+                values[i] = row.getString(i + 1);
+            }
+            return values;
+        }
+    }
+
+    private void execute(String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    /** Undoes all changes. If that fails, ends the session and returns false. */
+    boolean restore() {
+        try {
+            while (!changes.isEmpty()) {
+                changes.pop().run();
+            }
+            return true;
+        } catch (SQLException | RuntimeException e) {
+            endSession();
+            return false;
+        }
+    }
+
+    /** Closes the physical connection, so that no pool can lend it again. */
+    void endSession() {
+        try {
+            connection.abort(Runnable::run);
+        } catch (SQLException | RuntimeException e) {
+            // The connection is closed next.
+        }
+    }
+}

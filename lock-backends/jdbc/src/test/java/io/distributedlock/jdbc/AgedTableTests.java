@@ -1,0 +1,156 @@
+package io.distributedlock.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.distributedlock.spi.LockGrant;
+import io.distributedlock.testserver.PgBouncer;
+import io.distributedlock.testserver.PostgresServerExtension;
+import io.distributedlock.testserver.RowsRead;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A PostgreSQL table that was analyzed with ten rows, and then grows before autovacuum notices. */
+@Tag("stores")
+class AgedTableTests {
+
+    private static final int GROWTH = 20_000;
+    private static final int LOCKS = 2_000;
+
+    @RegisterExtension
+    static final PostgresServerExtension postgres = PostgresServerExtension.own();
+
+    private static TestDatabase withNewTable(boolean isPlain) throws SQLException {
+        TestDatabase database =
+                isPlain ? TestDatabase.plainOnPostgres(postgres.url()) : new TestDatabase(postgres.url());
+        database.execute("drop table if exists " + database.table());
+        database.createTable();
+        database.execute("alter table %s set (autovacuum_enabled = off)".formatted(database.table()));
+        return database;
+    }
+
+    /** Adds the rows of locks that have long been free. */
+    private static void grow(TestDatabase database) throws SQLException {
+        database.execute("insert into %s select md5(i::text), %s i, 1, '1' from generate_series(1, %s) i"
+                .formatted(database.table(), database.plain() == null ? "" : "'old',", GROWTH));
+    }
+
+    /** Acquires, renews and releases locks concurrently, so that several share a statement. */
+    private static void lock(JdbcLockBackend backend, int from, int count) {
+        List<LockGrant> grants =
+                IntStream.range(from, from + count)
+                        .mapToObj(i -> backend.acquire(Client.claim("order:" + i)))
+                        .toList()
+                        .stream()
+                        .map(reply -> reply.join().orElseThrow())
+                        .toList();
+        backend.renew(grants).join();
+        grants.stream()
+                .map(grant -> backend.release(grant.claim(), Duration.ZERO))
+                .toList()
+                .forEach(CompletableFuture::join);
+    }
+
+    private static void assertCheapAfterAQuietNight(
+            TestDatabase database, DataSource connections, AutoCloseable afterwards) throws Exception {
+        try (afterwards;
+                JdbcLockBackend backend = database.backend(connections, "test")) {
+            lock(backend, 0, 10);
+            database.execute("analyze " + database.table());
+            for (int i = 0; i < 12; i++) {
+                lock(backend, 0, 1);
+                lock(backend, 0, 6);
+            }
+            grow(database);
+            for (int i = 10; i < LOCKS + 10; i += 50) {
+                lock(backend, i, 1);
+                lock(backend, i + 1, 49);
+            }
+        }
+        assertThat(RowsRead.from(postgres.url(), database.table(), GROWTH + LOCKS))
+                .isBetween((long) LOCKS, 10L * LOCKS);
+    }
+
+    @ParameterizedTest(name = "plain dialect: {0}")
+    @ValueSource(booleans = {false, true})
+    void lockReadsAtMostTenRows(boolean isPlain) throws Exception {
+        TestDatabase database = withNewTable(isPlain);
+
+        assertCheapAfterAQuietNight(database, database, () -> {});
+    }
+
+    @ParameterizedTest(name = "plain dialect: {0}")
+    @ValueSource(booleans = {false, true})
+    void behindAPoolerNoStatementIsPreparedOnTheServer(boolean isPlain) throws Exception {
+        TestDatabase database = withNewTable(isPlain);
+        PgBouncer pooler = PgBouncer.before(postgres.url());
+        TestDatabase pooled = new TestDatabase(pooler.urlWithPreparedStatements());
+
+        assertCheapAfterAQuietNight(database, pooled, () -> {
+            try (pooler) {
+                assertThat(pooled.count("pg_prepared_statements")).isZero();
+            }
+        });
+    }
+
+    @Test
+    void databaseThatRefusesTheSettingStillWorks() throws Exception {
+        TestDatabase database = withNewTable(false);
+
+        assertCheapAfterAQuietNight(database, withUnknownSetting(DataSource.class, database), () -> {});
+    }
+
+    /** Misspells the setting, so that the server refuses it. */
+    private static <T> T withUnknownSetting(Class<T> type, Object target) {
+        return type.cast(Proxy.newProxyInstance(
+                AgedTableTests.class.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                    if (arguments != null && arguments[0] instanceof String sql) {
+                        arguments[0] = sql.replace("enable_seqscan", "unknown_setting");
+                    }
+                    try {
+                        Object result = method.invoke(target, arguments);
+                        return method.getName().matches("getConnection|createStatement")
+                                ? withUnknownSetting(method.getReturnType(), result)
+                                : result;
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                }));
+    }
+
+    @ParameterizedTest(name = "plain dialect: {0}, pooler: {1}, analyzed: {2}")
+    @CsvSource({
+        "false, false, true",
+        "false, false, false",
+        "false, true, true",
+        "false, true, false",
+        "true, false, true"
+    })
+    void cleanupReadsEachRowAFewTimes(boolean isPlain, boolean isPooled, boolean isAnalyzed) throws Exception {
+        TestDatabase database = withNewTable(isPlain);
+        try (PgBouncer pooler = isPooled ? PgBouncer.before(postgres.url()) : null;
+                JdbcLockBackend backend = database.backend(
+                        isPooled ? new TestDatabase(pooler.urlWithPreparedStatements()) : database, "test")) {
+            lock(backend, 0, 10);
+            if (isAnalyzed) {
+                database.execute("analyze " + database.table());
+            }
+            grow(database);
+
+            backend.deleteUnused();
+        }
+
+        assertThat(RowsRead.from(postgres.url(), database.table(), 2 * GROWTH)).isBetween((long) GROWTH, 4L * GROWTH);
+    }
+}
