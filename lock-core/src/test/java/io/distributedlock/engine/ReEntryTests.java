@@ -5,11 +5,16 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import io.distributedlock.Lease;
 import io.distributedlock.LockLostException;
 import io.distributedlock.LockRequest;
 import io.distributedlock.LossReason;
 import io.distributedlock.ReleaseOutcome;
+import java.lang.management.ManagementFactory;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ReEntryTests extends EngineFixture {
@@ -102,5 +107,25 @@ class ReEntryTests extends EngineFixture {
         assertThat(outer.lost()).isCompletedWithValue(LossReason.MAX_HOLD_TIME);
         inner.close();
         outer.close();
+    }
+
+    @Test
+    void reentryAllocatesNoMoreIfManyHandlesAreOpen() {
+        Deque<Lease> open = new ArrayDeque<>(List.of(engine.acquire(order)));
+        long first = bytesAllocatedByReentries(500, open);
+        bytesAllocatedByReentries(5_000, open);
+        long last = bytesAllocatedByReentries(500, open);
+        open.forEach(Lease::close);
+
+        assertThat(last).isLessThan(2 * first);
+    }
+
+    private long bytesAllocatedByReentries(int count, Deque<Lease> open) {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        for (int i = 0; i < count; i++) {
+            open.push(engine.acquire(order));
+        }
+        return threads.getCurrentThreadAllocatedBytes() - before;
     }
 }
