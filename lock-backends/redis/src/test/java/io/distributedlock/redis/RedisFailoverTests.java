@@ -128,6 +128,32 @@ class RedisFailoverTests extends AbstractRedisTests {
         assertThat(backend.acquire(claim("kept", LONG, Duration.ZERO)).join()).isEmpty();
     }
 
+    /** A claim that has lost a reply is removed a second time, which may be the first that the new primary gets. */
+    @Test
+    @Tag("faults")
+    void secondRemovalAfterALostReplyKeepsTheMinHoldTime() throws Exception {
+        TcpProxy service = closedAfterTheTest(new TcpProxy(redis.uri.getPort()));
+        Redis next = replica();
+        RedisLockBackend backend = closedAfterTheTest(redis.backend(RedisURI.create("127.0.0.1", service.port())));
+        LockClaim kept = claim("kept", Duration.ofHours(1), LONG);
+        held(backend::acquire, claim("opens both connections", LONG, LONG));
+        service.loseReplies();
+        var unanswered = backend.acquire(kept);
+        await().until(() -> next.commands().exists(redis.keys.lock("kept")) == 1);
+        service.cut();
+        service.restore();
+        await().atMost(TIMEOUT).until(unanswered::isDone);
+        Retry.untilReply(() -> backend.acquire(kept));
+
+        next.commands().replicaofNoOne();
+        backend.release(kept, Duration.ofMinutes(5)).join();
+        service.redirectTo(next.uri.getPort());
+        service.cut();
+
+        await().atMost(TIMEOUT).until(() -> next.commands().ttl(redis.keys.lock("kept")) < 600);
+        assertThat(next.commands().ttl(redis.keys.lock("kept"))).isGreaterThan(200);
+    }
+
     @Test
     @Tag("faults")
     void instanceThatOnlyWaitsRepeatsItsLostRelease() throws Exception {
