@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The latest releases, which are sent again after a reconnect. During a failover, the old primary may confirm a release
- * that the new one never gets, and the lock would stay taken until its lease expires. Repeating a release is harmless,
- * because it names its holder.
+ * that the new one never gets, and the lock would stay taken until its lease expires. A repeated release names its
+ * holder, so it ends no other grant. But if the failover has lost the next grant too, it frees the lock while that
+ * holder still works (ADR 0009).
  */
 final class RecentReleases {
 

@@ -145,6 +145,18 @@ public final class RedisSentinelExtension extends RedisGroup {
         return present;
     }
 
+    /**
+     * Sends a command as an operator would.
+     *
+     * @param server its number in {@link #uris()}
+     * @param command the command with its arguments
+     * @return the first line of the reply
+     * @throws IOException if the server does not reply
+     */
+    public String run(int server, String command) throws IOException {
+        return servers.get(server).run(command);
+    }
+
     private List<RedisServerProcess> sentinels() {
         return servers.subList(SERVERS, servers.size());
     }
