@@ -10,12 +10,18 @@ import io.distributedlock.LockRequest;
 import io.distributedlock.annotation.LockClient;
 import io.distributedlock.recipes.guide.SecuredZooKeeper;
 import io.distributedlock.spi.LockBackend;
+import io.distributedlock.testserver.TcpProxy;
+import io.distributedlock.testserver.ZooKeeperEnsembleExtension;
 import io.distributedlock.testserver.ZooKeeperServerExtension;
+import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
 import org.assertj.core.util.Throwables;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -180,5 +186,38 @@ class ZooKeeperLockAutoConfigurationTests {
                         .getFailure()
                         .hasStackTraceContaining(
                                 "lock.backend=zookeeper needs io.distributedlock:lock-zookeeper on the classpath"));
+    }
+
+    @Nested
+    @Tag("topologies")
+    class BehindALoadBalancer {
+        @RegisterExtension
+        static final ZooKeeperEnsembleExtension ensemble = new ZooKeeperEnsembleExtension(3);
+
+        /** The servers announce their own addresses, which an application behind a load balancer cannot reach. */
+        @Test
+        void theGuidesClientOpensItsNextSessionAtTheSameAddress() throws IOException {
+            try (TcpProxy balancer =
+                    new TcpProxy(URI.create("zk://" + ensemble.connectString(0)).getPort())) {
+                application
+                        .withUserConfiguration(SecuredZooKeeper.class)
+                        .withPropertyValues(
+                                "shop.zookeeper=" + balancer.address(), "shop.login=shop:secret", "lock.wait-time=1m")
+                        .run(context -> {
+                            locks(context);
+
+                            context.getBean(CuratorFramework.class)
+                                    .getZookeeperClient()
+                                    .getZooKeeper()
+                                    .getTestable()
+                                    .injectSessionExpiration();
+
+                            context.getBean(LockManager.class)
+                                    .acquire(LockRequest.of("next"))
+                                    .close();
+                            assertThat(address(context)).endsWith(" " + balancer.address());
+                        });
+            }
+        }
     }
 }

@@ -19,6 +19,7 @@ public class SecuredZooKeeper {
         return CuratorFrameworkFactory.builder()
                 .connectString(servers)
                 .retryPolicy(new RetryOneTime(100))
+                .ensembleTracker(false) // or it switches to the servers' internal addresses
                 .authorization("digest", login.getBytes(StandardCharsets.UTF_8)) // user:password
                 .aclProvider(new DefaultACLProvider() {
                     @Override
