@@ -12,6 +12,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -21,8 +23,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** The locks borrow a connection from a pool that resets nothing, and that the application uses too. */
 class SharedPoolTests {
 
-    private static DataSource poolOf(Connection session) {
-        Connection lent = Intercepted.of(Connection.class, session, method -> !method.equals("close"));
+    private static DataSource poolOf(Connection session, Callable<?> onReturn) {
+        Connection lent = Intercepted.of(Connection.class, session, method -> {
+            if (method.equals("close")) {
+                onReturn.call();
+            }
+            return !method.equals("close");
+        });
         return (DataSource) Proxy.newProxyInstance(
                 SharedPoolTests.class.getClassLoader(),
                 new Class<?>[] {DataSource.class},
@@ -50,18 +57,19 @@ class SharedPoolTests {
             session.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
             session.setAutoCommit(false);
             List<Object> before = settings(session, query);
+            List<List<Object>> returned = new CopyOnWriteArrayList<>();
+            DataSource pool = poolOf(session, () -> returned.add(settings(session, query)));
 
-            try (Client client =
-                    new Client(new JdbcLockBackend(poolOf(session), "test", database.table(), database.plain(), 1))) {
+            try (Client client = new Client(new JdbcLockBackend(pool, "test", database.table(), database.plain(), 1))) {
                 assertThatThrownBy(() -> client.backend().inspect("order").join())
                         .hasMessageContaining("initialize-schema");
-                assertThat(settings(session, query)).as("after a failure").isEqualTo(before);
 
                 database.createTable();
                 assertThat(client.tryAcquire("order")).isPresent();
             }
 
-            await().untilAsserted(() -> assertThat(settings(session, query)).isEqualTo(before));
+            await("returns after the failure and at the end").until(() -> returned.size() >= 2);
+            assertThat(returned).containsOnly(before);
         }
     }
 
