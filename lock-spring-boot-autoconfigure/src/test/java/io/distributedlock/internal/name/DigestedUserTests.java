@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.hibernate.collection.spi.PersistentBag;
@@ -415,5 +416,34 @@ class DigestedUserTests {
                 .isEqualTo(api.order(new Account("ann", new Tenant(1, 90), null), request))
                 .isEqualTo(api.order(new Account("ann", proxyOf(1), null), request))
                 .isNotEqualTo(api.order(new Account("ann", new Tenant(2, 100), null), request)));
+    }
+
+    @SuppressWarnings("serial")
+    static class TenantLogin extends UsernamePasswordAuthenticationToken {
+        final UUID id = UUID.randomUUID();
+        final String tenantId;
+
+        TenantLogin(Object user, String tenantId) {
+            super(user, null, List.of());
+            this.tenantId = tenantId;
+        }
+    }
+
+    record Employee(long id, String getName) implements Principal {}
+
+    @Test
+    void namesakesDifferByTheTenantOfTheirLoginAndTheIdOfTheirPrincipal() {
+        with(api -> assertThat(api.pay(new TenantLogin(new Employee(1, "ann"), "acme"), null))
+                .isEqualTo(api.pay(new TenantLogin(new Employee(1, "ann"), "acme"), null))
+                .isNotEqualTo(api.pay(new TenantLogin(new Employee(2, "ann"), "acme"), null))
+                .isNotEqualTo(api.pay(new TenantLogin(new Employee(1, "ann"), "globex"), null)));
+    }
+
+    record Edit(Customer user) {}
+
+    @Test
+    void userWithEqualsInsideAnArgumentIsContent() {
+        with(api -> assertThat(api.pay(new Edit(new Customer("secret", "old mail")), null))
+                .isNotEqualTo(api.pay(new Edit(new Customer("secret", "new mail")), null)));
     }
 }
