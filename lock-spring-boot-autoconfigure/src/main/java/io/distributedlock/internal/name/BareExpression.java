@@ -8,6 +8,8 @@ import java.util.stream.Stream;
 import org.springframework.expression.spel.SpelNode;
 import org.springframework.expression.spel.ast.BeanReference;
 import org.springframework.expression.spel.ast.CompoundExpression;
+import org.springframework.expression.spel.ast.FloatLiteral;
+import org.springframework.expression.spel.ast.LongLiteral;
 import org.springframework.expression.spel.ast.MethodReference;
 import org.springframework.expression.spel.ast.OpPlus;
 import org.springframework.expression.spel.ast.PropertyOrFieldReference;
@@ -58,7 +60,8 @@ record BareExpression(String fix, boolean isCertain) {
                         || has(root, StringLiteral.class)
                         || (has(root, BeanReference.class) && root.getChildCount() > 0)
                 ? Optional.of(new BareExpression(
-                        joinsText(root) ? template(root) : "#{" + spel + "}", isCertain && !hasBraces))
+                        joinsText(root) && canBeSplit(root) ? template(root) : "#{" + spel + "}",
+                        isCertain && !hasBraces))
                 : Optional.empty();
     }
 
@@ -66,6 +69,15 @@ record BareExpression(String fix, boolean isCertain) {
     private static boolean joinsText(SpelNode node) {
         return node instanceof OpPlus
                 && children(node).anyMatch(child -> child instanceof StringLiteral || joinsText(child));
+    }
+
+    /** A template rejects an optional part when it is empty, and SpEL prints numbers without their suffix. */
+    private static boolean canBeSplit(SpelNode node) {
+        if (node instanceof StringLiteral literal) {
+            return !"".equals(literal.getLiteralValue().getValue());
+        }
+        return !(node instanceof LongLiteral || node instanceof FloatLiteral)
+                && children(node).allMatch(BareExpression::canBeSplit);
     }
 
     /** Gives each operand its own braces, because SpEL joins null and blank values without an error. */

@@ -69,6 +69,8 @@ class PastedKeyTests {
             quoteCharacter = '`',
             value = {
                 "#id | #{#id} | 7",
+                "'o' + (#id > 9 ? 'x' : '') | #{'o' + (#id > 9 ? 'x' : '')} | o",
+                "'o' + #id % 10000000000L | #{'o' + #id % 10000000000L} | o7",
                 "'order:' + #id | order:#{#id} | order:7",
                 "'a b/' + #id + ':' + #note.substring(1) | a b/#{#id}:#{#note.substring(1)} | a b/7:ift",
                 "#id + 1 + ':' + #note?.length() | #{(#id + 1)}:#{#note?.length()} | 8:4",
