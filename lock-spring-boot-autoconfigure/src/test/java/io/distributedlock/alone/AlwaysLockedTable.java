@@ -47,7 +47,7 @@ public abstract class AlwaysLockedTable {
             application.start(OuterAdvice.class, true, beans.values());
             for (Kind kind : kinds) {
                 for (Outer outer : beans.keySet()) {
-                    play(application, other, kind, beans.get(outer))
+                    play(application, other, kind, outer, beans.get(outer))
                             .forEach((row, found) -> faults.put(kind + " " + outer + " " + row, found));
                 }
             }
@@ -60,14 +60,22 @@ public abstract class AlwaysLockedTable {
         assertThat(String.join("\n", failed)).isEmpty();
     }
 
-    private static Map<String, Set<String>> play(Application application, LockManager other, Kind kind, Class<?> bean) {
+    private static Map<String, Set<String>> play(
+            Application application, LockManager other, Kind kind, Outer outer, Class<?> bean) {
+        // With or without a lock, Spring 6 never signals the second subscriber of a Flux that it caches.
+        boolean isSingleUse =
+                !Application.HAS_RESILIENCE && outer == Outer.CACHE && (kind == Kind.FLUX || kind == Kind.FLOW);
+        boolean subscribesAgain = kind.isStream() && !isSingleUse;
         Map<String, Set<String>> faults = new LinkedHashMap<>();
         for (Attempts.Caller caller : Attempts.Caller.values()) {
             for (Attempts.Situation situation : Attempts.Situation.values()) {
                 Attempts work = new Attempts(application.context.getBean(LockManager.class), other, situation);
                 faults.put(
                         caller + " " + situation,
-                        work.play(kind, caller, () -> Call.invoke(application, bean, kind.methodName(), work)));
+                        work.play(
+                                subscribesAgain,
+                                caller,
+                                () -> Call.invoke(application, bean, kind.methodName(), work)));
             }
         }
         return faults;

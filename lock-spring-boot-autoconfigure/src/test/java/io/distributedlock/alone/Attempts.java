@@ -121,12 +121,12 @@ public final class Attempts {
     }
 
     /** Returns the violations of the rule, and anything else that would keep the scenario from testing it. */
-    Set<String> play(Kind kind, Caller caller, ThrowingSupplier<Object> method) {
+    Set<String> play(boolean subscribesAgain, Caller caller, ThrowingSupplier<Object> method) {
         if (situation == Situation.TAKEN) {
             requestOnOtherInstance();
             other.join();
         }
-        Flux<Object> call = kind.isStream()
+        Flux<Object> call = subscribesAgain
                 ? streamOf(method)
                 : Flux.defer(() -> streamOf(method)).doFirst(Attempts::signIn);
         Flux<Object> once = call.doOnError(this::checkFailure).subscribeOn(Schedulers.boundedElastic());
@@ -136,9 +136,11 @@ public final class Attempts {
             case REPEATS -> once.onErrorComplete().repeat(3);
             case TWICE_CONCURRENTLY -> Flux.merge(once.onErrorComplete(), once.onErrorComplete());
         };
-        Object result = all.onErrorComplete()
+        Object result = all.timeout(Trace.TIMEOUT)
+                .doOnError(this::checkFailure)
+                .onErrorComplete()
                 .contextWrite(ReactiveSecurityContextHolder.withAuthentication(USER))
-                .blockLast(Duration.ofMinutes(1));
+                .blockLast();
         if (situation == Situation.TAKEN
                 ? result != null
                 : faults.isEmpty() && !Trace.eventually(() -> runs.get() > 0)) {
