@@ -1,5 +1,6 @@
 package io.distributedlock.autoconfigure;
 
+import io.distributedlock.internal.job.Firing;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,9 @@ import org.springframework.aop.interceptor.ExposeInvocationInterceptor;
  * extends Spring's class, because interceptors cast to it.
  */
 final class RepeatableInvocation extends ReflectiveMethodInvocation {
+
+    /** The attribute in which Spring caches the arguments that aspects see. */
+    private static final String JOIN_POINT = "org.aspectj.lang.JoinPoint";
 
     /** The arguments with which the first attempt started, and what inner advice has made of them. */
     private record Change(List<@Nullable Object> before, List<@Nullable Object> after) {}
@@ -45,13 +49,17 @@ final class RepeatableInvocation extends ReflectiveMethodInvocation {
     /** @param advice an element of Spring's chain: an interceptor, with or without a pointcut to test for each call */
     static MethodInterceptor around(Object advice, @Nullable Class<?> beanClass) {
         List<Object> chain = List.of(advice);
-        return call -> new RepeatableInvocation(call, beanClass, chain).proceed();
+        return call -> {
+            Firing.attachTo(call); // the advice may proceed on another thread
+            return new RepeatableInvocation(call, beanClass, chain).proceed();
+        };
     }
 
     /** Spring calls this method for each {@code proceed()} at the end of a chain. */
     @Override
     protected @Nullable Object invokeJoinpoint() throws Throwable {
         if (hasProceeded.getAndSet(true)) {
+            setUserAttribute(JOIN_POINT, null);
             // Aspects read the invocation from the thread, and this attempt may run on another one.
             return ExposeInvocationInterceptor.INSTANCE.invoke(unused.invocableClone(ownArguments()));
         }

@@ -7,9 +7,13 @@ import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.Guarantee;
 import io.distributedlock.autoconfigure.FencingJdbcAutoConfiguration;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.aspectj.lang.JoinPoint;
+import org.aspectj.lang.annotation.Aspect;
+import org.aspectj.lang.annotation.Before;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -232,5 +236,28 @@ class RepeatedAttemptTests {
                 .withBean("freeze", BeanFactoryPostProcessor.class, () -> freeze)
                 .run(context -> assertThat(context).hasNotFailed());
         assertThat(log).containsPattern("Orders.* without their locks .* its proxy is frozen");
+    }
+
+    @Aspect
+    static class Audit {
+        final List<Object> ids = new ArrayList<>();
+
+        @Before("execution(* pay(String))")
+        public void record(JoinPoint call) {
+            ids.add(call.getArgs()[0]);
+        }
+    }
+
+    @Test
+    void innerAspectSeesTheArgumentsOfEachAttempt() {
+        MethodInterceptor forTwoOrders = call -> {
+            call.proceed();
+            ((ProxyMethodInvocation) call).setArguments("b");
+            return call.proceed();
+        };
+        withOuter(forTwoOrders, Orders.class, Audit.class).run(context -> {
+            assertThat(context.getBean(Orders.class).pay("a")).isEqualTo("b in [order:b]");
+            assertThat(context.getBean(Audit.class).ids).containsExactly("a", "b");
+        });
     }
 }

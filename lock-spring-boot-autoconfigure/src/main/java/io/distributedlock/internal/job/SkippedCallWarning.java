@@ -1,6 +1,7 @@
 package io.distributedlock.internal.job;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,19 +14,17 @@ final class SkippedCallWarning {
 
     private static final Logger log = LoggerFactory.getLogger(SkippedCallWarning.class);
 
-    private final Set<String> completed = new HashSet<>();
-    private final Set<String> skipped = new HashSet<>();
+    private final Set<List<String>> completed = new HashSet<>();
+    private final Set<List<String>> skipped = new HashSet<>();
 
     /** Records a call that has ended without an exception. */
-    synchronized void returned(JobSpec job, Due due, boolean hasRun) {
-        String lock = job.lock().name();
-        if ((hasRun ? completed : skipped).add(lock) && (hasRun ? skipped : completed).contains(lock)) {
+    synchronized void returned(String job, List<String> locks, boolean hasRun) {
+        if ((hasRun ? completed : skipped).add(locks) && (hasRun ? skipped : completed).contains(locks)) {
             log.warn(
-                    "Skipped a call of {}, due {}: advice outside its lock calls it several times in one firing, for"
+                    "Skipped a call of {}: advice outside its lock calls it several times in one firing, for"
                             + " example for each tenant. Order that aspect inside the lock: remove its @Order, or give"
                             + " it an order above lock.advisor-order",
-                    job.method(),
-                    due.time());
+                    job);
         }
     }
 }
