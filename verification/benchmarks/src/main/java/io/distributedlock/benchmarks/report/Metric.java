@@ -20,6 +20,7 @@ public enum Metric {
     STATEMENTS_CONTENDED("statements when contended", 2),
     ROW_BYTES("row B", 0),
 
+    KEPT_LOCKS("locks kept", 0),
     OVERLAPS("overlaps", 0),
     LOSS_NOTICED("loss noticed in time", 0),
     LOST_UPDATES("lost updates", 0),

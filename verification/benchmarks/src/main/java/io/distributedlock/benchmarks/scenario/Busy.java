@@ -26,6 +26,9 @@ record Busy(String name, Store store, String ours, String peer, int threads) imp
     /** The JIT compiler shares the cores with the load, and needs this long. */
     private static final int WARM_UPS = 6;
 
+/** Shared by all scenarios, because they share tables, in which a name must be new. */
+private static final AtomicLong ORDERS = new AtomicLong();
+
     Busy(Store store, String peer) {
         this(
                 "busy-" + store.name().toLowerCase(Locale.ROOT),
@@ -47,12 +50,11 @@ record Busy(String name, Store store, String ours, String peer, int threads) imp
 
     @Override
     public List<Row> run(Bench bench) throws Exception {
-        AtomicLong orders = new AtomicLong();
         try (OpenClients clients = new OpenClients(bench)) {
             List<Turn> turns = new ArrayList<>();
             for (String adapter : List.of(peer, ours)) {
                 LockClient client = clients.of(Adapters.named(adapter));
-                List<Load.Step> steps = Stream.generate(() -> step(client.mutexesOfOneThread(), orders))
+                List<Load.Step> steps = Stream.generate(() -> step(client.mutexesOfOneThread()))
                         .limit(threads)
                         .toList();
                 turns.add(new Turn(
@@ -68,9 +70,9 @@ record Busy(String name, Store store, String ours, String peer, int threads) imp
         }
     }
 
-    private static Load.Step step(Function<String, Mutex> mutexes, AtomicLong orders) {
+    private static Load.Step step(Function<String, Mutex> mutexes) {
         return () -> {
-            Mutex order = mutexes.apply("order:" + orders.incrementAndGet());
+            Mutex order = mutexes.apply("order:" + ORDERS.incrementAndGet());
             order.acquire();
             order.release();
         };
