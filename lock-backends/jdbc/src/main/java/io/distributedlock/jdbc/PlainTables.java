@@ -36,12 +36,13 @@ final class PlainTables {
             }
             return Optional.empty();
         }
-        if (database.supportsTransactionIsolationLevel(Connection.TRANSACTION_READ_COMMITTED)) {
+        boolean isPostgres = SqlDialect.of(database) == SqlDialect.POSTGRESQL;
+        boolean isPooled = isPostgres && !PostgresSession.isExclusive(connection);
+        if (!isPooled && database.supportsTransactionIsolationLevel(Connection.TRANSACTION_READ_COMMITTED)) {
             settings.setReadCommitted();
         }
         PlainTable table = new PlainTable(connection, sql.get(), name);
-        if (SqlDialect.of(database) == SqlDialect.POSTGRESQL
-                && !(PostgresSession.isExclusive(connection) && settings.disableScans())) {
+        if (isPooled || (isPostgres && !settings.disableScans())) {
             table.planEachTime();
         }
         checkOnce(table);

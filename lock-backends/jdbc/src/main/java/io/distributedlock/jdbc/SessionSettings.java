@@ -36,8 +36,10 @@ final class SessionSettings {
     }
 
     void enableAutoCommit() throws SQLException {
-        if (!connection.getAutoCommit()) {
-            connection.setAutoCommit(true);
+        boolean before = connection.getAutoCommit();
+        // Always, because MySQL's driver does not notice if init SQL has turned it off.
+        connection.setAutoCommit(true);
+        if (!before) {
             changes.push(() -> connection.setAutoCommit(false));
         }
     }
@@ -83,6 +85,7 @@ final class SessionSettings {
     boolean disableScans() throws SQLException {
         try {
             setInPostgres("enable_seqscan", "off");
+            setInPostgres("enable_sort", "off"); // the cleanup must follow the index
             // An unavoidable scan, as in a trigger, now looks so expensive that it would be compiled each time.
             setInPostgres("jit", "off");
             return true;

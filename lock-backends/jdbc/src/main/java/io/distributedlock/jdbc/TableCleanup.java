@@ -28,14 +28,18 @@ final class TableCleanup {
         """;
 
     /**
-     * Each array is built once, and the planner assumes that it is short. It would scan the table for a long list, and
-     * with outdated statistics it would run the subquery of a join again for each row.
+     * Precedes each statement behind a pooler, whose sessions lack these settings. The driver sends both as one
+     * transaction, with which the settings end.
      */
+    private static final String NO_SCANS =
+            "select set_config(name, 'off', true) from pg_settings where name in ('enable_seqscan', 'enable_sort');";
+
+    /** The array is built once. With outdated statistics, a join would run the subquery again for each row. */
     private static final String POSTGRES_DELETE_ALL = """
         delete from %1$s
         where version = any (?::bigint[]) and name = any (array(
             select name from %1$s
-            where version = any (?::bigint[]) and name = any (array(select unnest(?::text[])))
+            where version = any (?::bigint[]) and name = any (?::text[])
             for update skip locked))\
         """;
 
@@ -52,16 +56,15 @@ final class TableCleanup {
      * @return the name after which to continue; empty at the end of the table
      */
     Optional<String> deleteFree(Duration unusedFor, String after) throws SQLException {
-        PreparedStatement find =
-                table.prepare("select version, case when written < %2$s - ? then queue end, written, %2$s,"
-                        + " name from %1$s where name > ? order by name"
-                        + table.dialect().first(BATCH));
+        PreparedStatement find = prepare("select version, case when written < %2$s - ? then queue end, written, %2$s,"
+                + " name from %1$s where name > ? order by name"
+                + table.dialect().first(BATCH));
         find.setLong(1, unusedFor.toNanos() / 1000);
         find.setString(2, after);
         Map<String, Long> free = new LinkedHashMap<>();
         String last = after;
         int count = 0;
-        try (ResultSet rows = find.executeQuery()) {
+        try (ResultSet rows = query(find)) {
             while (rows.next()) {
                 count++;
                 last = rows.getString(5);
@@ -80,6 +83,19 @@ final class TableCleanup {
         return count < BATCH ? Optional.empty() : Optional.of(last);
     }
 
+    private PreparedStatement prepare(String sql) throws SQLException {
+        return table.prepare(table.isPooled() ? NO_SCANS + sql : sql);
+    }
+
+    private ResultSet query(PreparedStatement statement) throws SQLException {
+        if (!table.isPooled()) {
+            return statement.executeQuery();
+        }
+        statement.execute();
+        statement.getMoreResults();
+        return statement.getResultSet();
+    }
+
     /** H2 runs a locking subquery again for each row, which makes {@link #deleteAll} quadratic. */
     private void deleteEach(Map<String, Long> versions) throws SQLException {
         PreparedStatement delete = table.prepare("delete from %1$s where name = " + LockTable.SAME_VERSION);
@@ -92,14 +108,14 @@ final class TableCleanup {
     }
 
     private void deleteInPostgres(Map<String, Long> versions) throws SQLException {
-        PreparedStatement delete = table.prepare(POSTGRES_DELETE_ALL);
+        PreparedStatement delete = prepare(POSTGRES_DELETE_ALL);
         Array listed =
                 table.connection().createArrayOf("bigint", versions.values().toArray());
         delete.setArray(1, listed);
         delete.setArray(2, listed);
         delete.setArray(
                 3, table.connection().createArrayOf("text", versions.keySet().toArray()));
-        table.commit(delete, delete::executeUpdate);
+        table.commit(delete, delete::execute);
     }
 
     private void deleteAll(Map<String, Long> versions) throws SQLException {

@@ -129,28 +129,36 @@ class AgedTableTests {
                 }));
     }
 
-    @ParameterizedTest(name = "plain dialect: {0}, pooler: {1}, analyzed: {2}")
+    @ParameterizedTest(name = "plain dialect: {0}, pooler: {1}, statistics: {2}")
     @CsvSource({
-        "false, false, true",
-        "false, false, false",
-        "false, true, true",
-        "false, true, false",
-        "true, false, true"
+        "false, false, none",
+        "false, false, small",
+        "false, false, emptied",
+        "false, true, none",
+        "false, true, small",
+        "false, true, emptied",
+        "true, false, emptied"
     })
-    void cleanupReadsEachRowAFewTimes(boolean isPlain, boolean isPooled, boolean isAnalyzed) throws Exception {
+    void cleanupReadsEachRowAFewTimes(boolean isPlain, boolean isPooled, String statistics) throws Exception {
+        int emptied = statistics.equals("emptied") ? GROWTH : 0;
         TestDatabase database = withNewTable(isPlain);
         try (PgBouncer pooler = isPooled ? PgBouncer.before(postgres.url()) : null;
                 JdbcLockBackend backend = database.backend(
                         isPooled ? new TestDatabase(pooler.urlWithPreparedStatements()) : database, "test")) {
+            if (emptied > 0) {
+                grow(database);
+                database.execute("delete from " + database.table());
+            }
             lock(backend, 0, 10);
-            if (isAnalyzed) {
-                database.execute("analyze " + database.table());
+            if (!statistics.equals("none")) {
+                database.execute("vacuum (analyze, truncate off) " + database.table());
             }
             grow(database);
 
             backend.deleteUnused();
         }
 
-        assertThat(RowsRead.from(postgres.url(), database.table(), 2 * GROWTH)).isBetween((long) GROWTH, 4L * GROWTH);
+        assertThat(RowsRead.from(postgres.url(), database.table(), 2 * (GROWTH + emptied)) - emptied)
+                .isBetween((long) GROWTH, 4L * GROWTH);
     }
 }

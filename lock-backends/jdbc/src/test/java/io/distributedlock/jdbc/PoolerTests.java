@@ -26,7 +26,7 @@ class PoolerTests {
 
     private static final String SETTINGS = """
         select current_setting('default_transaction_isolation') || ' ' || current_setting('lock_timeout')
-            || ' ' || (select count(*) from pg_listening_channels())\
+            || ' ' || current_setting('enable_seqscan') || ' ' || (select count(*) from pg_listening_channels())\
         """;
 
     @RegisterExtension
@@ -40,7 +40,11 @@ class PoolerTests {
         try (PgBouncer pooler = PgBouncer.before(postgres.url())) {
             TestDatabase pooled = new TestDatabase(pooler.url());
             try (Client one = Client.of(pooled);
-                    Client two = Client.of(pooled)) {
+                    Client two = Client.of(pooled);
+                    Client plain = Client.of(TestDatabase.plainOnPostgres(pooler.url()))) {
+                TestDatabase.plainOnPostgres(postgres.url()).createTable();
+                plain.release(plain.acquire("a"));
+                one.backend().deleteUnused();
                 LockGrant held = one.acquire("a");
                 CompletableFuture<Optional<LockGrant>> waiting = two.backend().acquire(Client.claim("a"));
                 await().until(() -> one.backend().inspect("a").get().waiters().size() == 1);
@@ -48,7 +52,7 @@ class PoolerTests {
                 assertThat(waiting.get(10, TimeUnit.SECONDS)).isPresent();
 
                 assertThat(two.check().findings()).singleElement().asString().contains("a pooler in transaction mode");
-                assertThat(settingsOfTransactionsAtTheSameTime(pooled, 6)).containsOnly("serializable 0 0");
+                assertThat(settingsOfTransactionsAtTheSameTime(pooled, 6)).containsOnly("serializable 0 on 0");
             }
         }
     }

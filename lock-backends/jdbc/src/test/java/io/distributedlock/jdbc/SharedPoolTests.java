@@ -104,6 +104,23 @@ class SharedPoolTests {
         static final MariaDbServerExtension mariaDb = MariaDbServerExtension.own();
 
         @Test
+        void lockIsCommittedAlthoughInitSqlHasTurnedAutoCommitOff() throws Exception {
+            TestDatabase database = new TestDatabase(mariaDb.url().replace("jdbc:mariadb:", "jdbc:mysql:"));
+            database.createTable();
+            try (Connection session = database.getConnection();
+                    Statement init = session.createStatement();
+                    Client client = new Client(
+                            new JdbcLockBackend(poolOf(session, () -> true), "init", database.table(), null, 1))) {
+                init.execute("set autocommit = 0");
+
+                client.acquire("order");
+
+                assertThat(database.count("distributed_lock where name = 'init:order'"))
+                        .isOne();
+            }
+        }
+
+        @Test
         void bothDrivers() throws Exception {
             for (String url : List.of(mariaDb.url(), mariaDb.url().replace("jdbc:mariadb:", "jdbc:mysql:"))) {
                 assertSessionIsReturnedUnchanged(

@@ -1,14 +1,14 @@
 package io.distributedlock.fencing.jdbc;
 
 import io.distributedlock.fencing.FencingToken;
-import java.math.BigDecimal;
+import java.sql.Timestamp;
 import java.time.Instant;
+import java.util.Objects;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionTemplate;
 
-/**
- * The fence's statements for PostgreSQL. They run in the application's sessions, so they must avoid a scan of the table
- * without any setting, whatever its statistics say.
- */
+/** The fence's statements for PostgreSQL. They run in the application's sessions, and leave no setting there. */
 final class PostgresMarks {
 
     /** A conflict is always found by the index, whereas the cached plan of an update may scan the table. */
@@ -19,21 +19,26 @@ final class PostgresMarks {
         where %1$s.token < excluded.token or (%1$s.token = excluded.token and %1$s.holder = excluded.holder)\
         """;
 
+    /** These settings end with the cleanup's own transaction. */
+    private static final String NO_SCANS =
+            "select set_config('enable_seqscan', 'off', true), set_config('enable_sort', 'off', true)";
+
     /**
-     * Checks the time twice, because a mark may be used between its selection and its deletion. The selection follows
-     * the index on the time, because it is ordered and the planner cannot see its bound. The deletion uses the primary
-     * key, because {@code coalesce} hides the other index.
+     * Checks the time twice, because a mark may be used between its selection and its deletion. The order leads the
+     * selection to the index on the time, and {@code coalesce} keeps the deletion from using that index.
      */
     private static final String DELETE = """
-        delete from %1$s where coalesce(touched < %2$s, false) and resource = any (array(
-            select resource from %1$s where touched < (select %2$s) order by touched limit %3$s))\
+        delete from %1$s where coalesce(touched < ?, false) and resource = any (array(
+            select resource from %1$s where touched < ? order by touched limit %2$s))\
         """;
 
     private final JdbcTemplate jdbc;
+    private final TransactionTemplate ownTransaction;
     private final String table;
     private final String raise;
 
-    PostgresMarks(JdbcTemplate jdbc, String table) {
+    PostgresMarks(JdbcTemplate jdbc, TransactionTemplate ownTransaction, String table) {
+        this.ownTransaction = ownTransaction;
         this.jdbc = jdbc;
         this.table = table;
         this.raise = RAISE.formatted(table);
@@ -44,10 +49,23 @@ final class PostgresMarks {
         return jdbc.update(raise, resource, token.value(), token.holder()) > 0;
     }
 
-    /** The time is part of the text, so that no later pass reuses a plan that was made for a small table. */
     int deleteUntouchedSince(Instant time, int limit) {
-        String sql = DELETE.formatted(
-                table, "to_timestamp(%s)".formatted(BigDecimal.valueOf(time.toEpochMilli(), 3)), limit);
-        return jdbc.update(connection -> connection.prepareStatement(sql));
+        boolean disablesScans = acceptsSettings();
+        return Objects.requireNonNull(ownTransaction.execute(status -> {
+            if (disablesScans) {
+                jdbc.execute(NO_SCANS);
+            }
+            return jdbc.update(DELETE.formatted(table, limit), Timestamp.from(time), Timestamp.from(time));
+        }));
+    }
+
+    /** A SQL firewall or an imitation of PostgreSQL may refuse them, which would abort the transaction. */
+    private boolean acceptsSettings() {
+        try {
+            ownTransaction.executeWithoutResult(status -> jdbc.execute(NO_SCANS));
+            return true;
+        } catch (DataAccessException refused) {
+            return false;
+        }
     }
 }

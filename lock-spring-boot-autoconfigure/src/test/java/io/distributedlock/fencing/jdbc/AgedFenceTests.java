@@ -45,12 +45,16 @@ class AgedFenceTests {
             enter(fence, 0, 1);
             clean(fence);
         }
-        // The last tenth of the table is old.
+        grow(database);
+        return fence;
+    }
+
+    /** The last tenth of the table is old. */
+    private static void grow(FenceDatabase database) {
         database.jdbc.execute("""
                 insert into lock_fence
                 select md5(i::text), 1, 'holder', now() - interval '60 days' * (i > 0.9 * %1$s)::int
                 from generate_series(1, %1$s) i""".formatted(GROWTH));
-        return fence;
     }
 
     @Test
@@ -70,20 +74,25 @@ class AgedFenceTests {
                 .isBetween((long) resources, 10L * 3 * resources);
     }
 
-    @ParameterizedTest(name = "analyzed again: {0}")
-    @ValueSource(booleans = {false, true})
-    void cleanupReadsAboutAsManyRowsAsItDeletes(boolean isAnalyzed) throws SQLException {
+    @ParameterizedTest(name = "statistics: {0}")
+    @ValueSource(strings = {"small", "current", "emptied"})
+    void cleanupReadsAboutAsManyRowsAsItDeletes(String statistics) throws SQLException {
+        int emptied = statistics.equals("emptied") ? GROWTH : 0;
         int old = GROWTH / 10;
         FenceDatabase database = FenceDatabase.postgres(postgres);
         try (database) {
             JdbcFence fence = afterAQuietTime(database);
-            if (isAnalyzed) {
+            if (emptied > 0) {
+                database.jdbc.execute("delete from lock_fence where length(resource) = 32");
+                database.jdbc.execute("vacuum (analyze, truncate off) lock_fence");
+                grow(database);
+            } else if (statistics.equals("current")) {
                 database.jdbc.execute("analyze lock_fence");
             }
             clean(fence);
         }
 
-        assertThat(RowsRead.from(database.dataSource.getJdbcUrl(), "lock_fence", GROWTH + old))
+        assertThat(RowsRead.from(database.dataSource.getJdbcUrl(), "lock_fence", GROWTH + 2 * emptied + old) - emptied)
                 .isBetween((long) old, 3L * old);
     }
 }
