@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.hibernate.collection.spi.PersistentBag;
@@ -35,6 +34,7 @@ import org.springframework.mock.web.MockMultipartHttpServletRequest;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.core.GrantedAuthority;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
+import org.springframework.security.core.authority.FactorGrantedAuthority;
 import org.springframework.security.core.userdetails.User;
 import org.springframework.security.core.userdetails.UserDetails;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -420,11 +420,10 @@ class DigestedUserTests {
 
     @SuppressWarnings("serial")
     static class TenantLogin extends UsernamePasswordAuthenticationToken {
-        final UUID id = UUID.randomUUID();
         final String tenantId;
 
         TenantLogin(Object user, String tenantId) {
-            super(user, null, List.of());
+            super(user, null, List.of(FactorGrantedAuthority.fromFactor("BEARER")));
             this.tenantId = tenantId;
         }
     }
@@ -439,11 +438,11 @@ class DigestedUserTests {
                 .isNotEqualTo(api.pay(new TenantLogin(new Employee(1, "ann"), "globex"), null)));
     }
 
-    record Edit(Customer user) {}
+    record Edit(Principal editor, Customer user) {}
 
     @Test
     void userWithEqualsInsideAnArgumentIsContent() {
-        with(api -> assertThat(api.pay(new Edit(new Customer("secret", "old mail")), null))
-                .isNotEqualTo(api.pay(new Edit(new Customer("secret", "new mail")), null)));
+        with(api -> assertThat(api.pay(new Edit(signedIn("admin"), new Customer("secret", "old mail")), null))
+                .isNotEqualTo(api.pay(new Edit(signedIn("admin"), new Customer("secret", "new mail")), null)));
     }
 }
