@@ -16,7 +16,7 @@ class ZooKeeperReconnectTests {
     @Test
     void clientWithoutASessionTriesAtMostOnceASecond() throws Exception {
         long start = System.nanoTime();
-        try (ServerSocket balancer = new ServerSocket(0, 10, InetAddress.getByName("127.0.0.1"));
+        try (ServerSocket balancer = new ServerSocket(0, 10, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}));
                 ZooKeeperLockBackend backend = new ZooKeeperLockBackend(
                         ZooKeeperSettings.of("127.0.0.1:" + balancer.getLocalPort(), "down"))) {
             balancer.setSoTimeout(60_000);
