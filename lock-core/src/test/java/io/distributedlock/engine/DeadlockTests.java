@@ -174,4 +174,26 @@ class DeadlockTests extends EngineFixture {
         first.join().close();
         two.end();
     }
+
+    /** The search reads one lock after the other, so the cycle that it finds may have ended meanwhile. */
+    @Test
+    void cycleThatEndsDuringTheSearchFailsNoCall() {
+        CompletableFuture<Void> slowReply = new CompletableFuture<>();
+        backend.inspecting = reply -> reply.thenCombine(slowReply, (lock, arrived) -> lock);
+        Call two = Call.with(other, want("b"));
+        Call one = Call.with(engine, want("a"));
+        CompletableFuture<LeaseGroup> first = two.takes(want("a"));
+        time.pass(ofSeconds(1));
+        CompletableFuture<LeaseGroup> last = one.takes(want("b"));
+        time.pass(ofSeconds(2));
+
+        first.cancel(true);
+        slowReply.complete(null);
+        time.pass(ofSeconds(5));
+
+        assertThat(last).isNotDone();
+        two.end();
+        last.join().close();
+        one.end();
+    }
 }

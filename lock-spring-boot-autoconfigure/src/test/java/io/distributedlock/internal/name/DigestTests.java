@@ -70,6 +70,15 @@ class DigestTests {
     }
 
     @Test
+    void orderOfJsonPropertiesDoesNotCountInsideAnArray() {
+        JsonMapper json = new JsonMapper();
+
+        assertThat(digest(json.readTree("[{\"a\": 1, \"b\": 2}, 3]")))
+                .isEqualTo(digest(json.readTree("[{\"b\": 2, \"a\": 1}, 3]")))
+                .isNotEqualTo(digest(json.readTree("[3, {\"a\": 1, \"b\": 2}]")));
+    }
+
+    @Test
     void requestAloneIsRefused() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> digest(new MockHttpServletRequest()))
