@@ -3,6 +3,7 @@ package io.distributedlock.engine;
 import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.Lease;
 import io.distributedlock.LockBackendException;
@@ -41,8 +42,10 @@ class ShutdownTests extends EngineFixture {
         shutdown.start();
         assertThatThrownBy(waiting::join).hasMessageContaining("shut down");
 
+        await("the shutdown's wait")
+                .until(() -> shutdown.getState() == Thread.State.TIMED_WAITING || !shutdown.isAlive());
         graceful.acquire(LockRequest.of("stock:7")).close();
-
+        assertThat(lease.isHeld()).isTrue();
         lease.close();
         shutdown.join();
         assertThatThrownBy(() -> graceful.acquire(order)).hasMessageContaining("shut down");

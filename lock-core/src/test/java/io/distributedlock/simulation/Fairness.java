@@ -6,7 +6,9 @@ import static io.distributedlock.simulation.Scheduler.SECONDS;
 import io.distributedlock.Lease;
 import io.distributedlock.engine.SimulatedEngine;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -37,6 +39,9 @@ final class Fairness {
     private final Simulation simulation;
     private final List<Call> calls = new ArrayList<>();
 
+    /** The highest reading of the store's clock at a change of each lock. */
+    private final Map<String, Long> latestChange = new HashMap<>();
+
     Fairness(Simulation simulation) {
         this.simulation = simulation;
     }
@@ -56,10 +61,22 @@ final class Fairness {
                 .toList()
                 .equals(staying);
         boolean holdersFirst = after.stream().dropWhile(claim -> !claim.waits()).allMatch(Store.Claim::waits);
-        if (!keepOrder || !holdersFirst) {
+        if (!keepOrder || !holdersFirst || isOvertaken(lock, staying, before, after)) {
             simulation.history.violation(lock, "the queue %s became %s", before, after);
         }
         simulation.positions.check(lock, before, after);
+    }
+
+    /** Whether a new claim is ahead of a waiter. Redis orders claims by its clock, which must have advanced. */
+    private boolean isOvertaken(String lock, List<String> staying, List<Store.Claim> before, List<Store.Claim> after) {
+        long now = simulation.store.micros();
+        boolean hasAdvanced = now > latestChange.getOrDefault(lock, 0L);
+        latestChange.merge(lock, now, Math::max);
+        List<String> known = before.stream().map(Store.Claim::holder).toList();
+        return hasAdvanced
+                && after.stream()
+                        .dropWhile(claim -> known.contains(claim.holder()))
+                        .anyMatch(claim -> claim.waits() && staying.contains(claim.holder()));
     }
 
     void called(Host host, String lock, CompletableFuture<Lease> result) {

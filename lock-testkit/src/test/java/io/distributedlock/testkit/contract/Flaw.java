@@ -138,8 +138,8 @@ enum Flaw {
     WAIT_TIME_IGNORED(FlawedQueues::waitTimeIgnored, "honoursTheWaitTime", "timedOutNeverWins", "timedOutQueue"),
     ZERO_WAITS(
             FlawedQueues::zeroWaits,
-            "countsAgainstEachClaimsLimit",
             "countsAReleaseOnce",
+            "countsAgainstEachClaimsLimit",
             "excludes",
             "excludesWriters",
             "foreignReleaseFreesNothing",
@@ -153,6 +153,7 @@ enum Flaw {
             "outlivesAShortReader",
             "prolongs?",
             "prolongsByTheLeaseOfTheRenewal",
+            "staysTaken",
             "zeroDoesNotWait"),
     GRANTS_WHEN_CROWDED(FlawedQueues::grantsWhenCrowded, "excludesUnderContention"),
     QUEUE_JUMPING(FlawedQueues::queueJumping, "excludesUnderContention?", "isFair"),

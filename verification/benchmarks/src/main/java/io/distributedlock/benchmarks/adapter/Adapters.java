@@ -67,8 +67,8 @@ public final class Adapters {
                     Set.of(OURS, TOKENS, WAITS),
                     address -> Ours.onDatabase(Postgres.unpooled(address))),
             plainSql("ours-plain-sql", 2),
-plainSql("ours-plain-sql-10", 10),
-plainSql("ours-plain-sql-20", 20),
+            plainSql("ours-plain-sql-10", 10),
+            plainSql("ours-plain-sql-20", 20),
             new Adapter("integration-postgresql", POSTGRESQL, Set.of(WAITS), IntegrationJdbcLocks::new),
             new Adapter(
                     "shedlock-postgresql",
@@ -119,7 +119,11 @@ plainSql("ours-plain-sql-20", 20),
                         + ALL.stream().map(Adapter::name).toList()));
     }
 
-private static Adapter plainSql(String name, int connections) {
-return new Adapter(name, POSTGRESQL, Set.of(OURS, TOKENS, WAITS), address -> Ours.onPlainSql(Postgres.unpooled(address), connections));
-}
+    private static Adapter plainSql(String name, int connections) {
+        return new Adapter(
+                name,
+                POSTGRESQL,
+                Set.of(OURS, TOKENS, WAITS),
+                address -> Ours.onPlainSql(Postgres.unpooled(address), connections));
+    }
 }

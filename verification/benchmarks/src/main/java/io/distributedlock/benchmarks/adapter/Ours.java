@@ -73,7 +73,8 @@ final class Ours implements LockKinds {
 
     static Ours onPlainSql(DataSource database, int connections) {
         return new Ours(
-                new JdbcLockBackend(database, NAMESPACE, "plain_lock", "select clock_timestamp() at time zone 'utc'", connections),
+                new JdbcLockBackend(
+                        database, NAMESPACE, "plain_lock", "select clock_timestamp() at time zone 'utc'", connections),
                 UnaryOperator.identity());
     }
 

@@ -26,8 +26,8 @@ record Busy(String name, Store store, String ours, String peer, int threads) imp
     /** The JIT compiler shares the cores with the load, and needs this long. */
     private static final int WARM_UPS = 6;
 
-/** Shared by all scenarios, because they share tables, in which a name must be new. */
-private static final AtomicLong ORDERS = new AtomicLong();
+    /** Shared by all scenarios, because they share tables, in which a name must be new. */
+    private static final AtomicLong ORDERS = new AtomicLong();
 
     Busy(Store store, String peer) {
         this(

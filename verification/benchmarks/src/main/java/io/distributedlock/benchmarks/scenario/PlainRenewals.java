@@ -1,23 +1,24 @@
 package io.distributedlock.benchmarks.scenario;
 
-import io.distributedlock.benchmarks.adapter.Store;
-import io.distributedlock.benchmarks.report.Row;
-import java.util.Set;
+import io.distributedlock.Lease;
 import io.distributedlock.LockRequest;
-import io.distributedlock.jdbc.JdbcLockBackend;
-import java.time.Duration;
-import javax.sql.DataSource;
-import io.distributedlock.engine.LockEngine;
-import java.util.concurrent.CompletionException;
 import io.distributedlock.benchmarks.adapter.Postgres;
-import java.util.List;
+import io.distributedlock.benchmarks.adapter.Store;
 import io.distributedlock.benchmarks.measure.Statistics;
 import io.distributedlock.benchmarks.report.Metric;
+import io.distributedlock.benchmarks.report.Row;
+import io.distributedlock.engine.LockEngine;
+import io.distributedlock.jdbc.JdbcLockBackend;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.concurrent.TimeUnit;
+import java.util.List;
 import java.util.Map;
-import io.distributedlock.Lease;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import javax.sql.DataSource;
+
 /**
  * Finds how many locks one instance can keep renewed with the plain SQL dialect.
  *
@@ -45,7 +46,9 @@ record PlainRenewals(String name) implements Scenario {
         List<Row> rows = new ArrayList<>();
         for (int connections : List.of(2, 10)) {
             try (var backend = new JdbcLockBackend(database, name + connections, "plain_lock", CLOCK, connections);
-                    LockEngine locks = LockEngine.builder(backend).shutdownTimeout(Duration.ZERO).build()) {
+                    LockEngine locks = LockEngine.builder(backend)
+                            .shutdownTimeout(Duration.ZERO)
+                            .build()) {
                 rows.add(fill(locks, connections));
             }
         }
@@ -59,7 +62,11 @@ record PlainRenewals(String name) implements Scenario {
             kept = held.size();
         }
         long lost = held.stream().filter(lease -> !lease.isHeld()).count();
-        return new Row(connections + " connections", Map.of(Metric.KEPT_LOCKS, Statistics.of(List.of((double) kept))), 0, "stopped at %s locks, of which %s were lost".formatted(held.size(), lost));
+        return new Row(
+                connections + " connections",
+                Map.of(Metric.KEPT_LOCKS, Statistics.of(List.of((double) kept))),
+                0,
+                "stopped at %s locks, of which %s were lost".formatted(held.size(), lost));
     }
 
     /** Returns false if a call fails, or if the renewals leave no time to reach the total within a minute. */
@@ -67,7 +74,10 @@ record PlainRenewals(String name) implements Scenario {
         long start = System.nanoTime();
         try {
             while (held.size() < total && System.nanoTime() - start < TimeUnit.MINUTES.toNanos(1)) {
-                IntStream.range(held.size(), held.size() + CONCURRENT_CALLS).mapToObj(i -> locks.acquireAsync(LockRequest.of("held:" + i))).toList().forEach(call -> held.add(call.join()));
+                IntStream.range(held.size(), held.size() + CONCURRENT_CALLS)
+                        .mapToObj(i -> locks.acquireAsync(LockRequest.of("held:" + i)))
+                        .toList()
+                        .forEach(call -> held.add(call.join()));
             }
             return held.size() >= total;
         } catch (CompletionException e) {

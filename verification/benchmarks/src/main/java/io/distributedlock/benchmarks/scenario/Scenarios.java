@@ -42,10 +42,10 @@ public final class Scenarios {
             new Busy(Store.MONGODB, "shedlock-mongodb"),
             new Busy("plain-1", Store.POSTGRESQL, "ours-plain-sql", "shedlock-postgresql", 1),
             new Busy("plain-64", Store.POSTGRESQL, "ours-plain-sql", "shedlock-postgresql", 64),
-new Busy("plain-64-10", Store.POSTGRESQL, "ours-plain-sql-10", "shedlock-postgresql", 64),
-new Busy("plain-64-20", Store.POSTGRESQL, "ours-plain-sql-20", "shedlock-postgresql", 64),
+            new Busy("plain-64-10", Store.POSTGRESQL, "ours-plain-sql-10", "shedlock-postgresql", 64),
+            new Busy("plain-64-20", Store.POSTGRESQL, "ours-plain-sql-20", "shedlock-postgresql", 64),
             new PlainRenewals("plain-held"),
-new Fenced("fence-h2", Database.H2),
+            new Fenced("fence-h2", Database.H2),
             new Fenced("fence-postgresql", Database.POSTGRESQL),
             new InProcess("jmh"));
 
