@@ -15,7 +15,9 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.hibernate.collection.spi.PersistentBag;
@@ -31,12 +33,16 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockMultipartFile;
 import org.springframework.mock.web.MockMultipartHttpServletRequest;
+import org.springframework.security.authentication.AbstractAuthenticationToken;
+import org.springframework.security.authentication.AnonymousAuthenticationToken;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.core.GrantedAuthority;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
+import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.core.authority.FactorGrantedAuthority;
 import org.springframework.security.core.userdetails.User;
 import org.springframework.security.core.userdetails.UserDetails;
+import org.springframework.security.web.authentication.WebAuthenticationDetails;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.multipart.MultipartHttpServletRequest;
 
@@ -444,5 +450,28 @@ class DigestedUserTests {
     void userWithEqualsInsideAnArgumentIsContent() {
         with(api -> assertThat(api.pay(new Edit(signedIn("admin"), new Customer("secret", "old mail")), null))
                 .isNotEqualTo(api.pay(new Edit(signedIn("admin"), new Customer("secret", "new mail")), null)));
+    }
+
+    @Test
+    void detailsCountIfTheyAreTheApplicationsOrTheUserIsAnonymous() {
+        var ann = UsernamePasswordAuthenticationToken.authenticated("ann", null, List.of());
+        var guest = new AnonymousAuthenticationToken("key", "guest", AuthorityUtils.createAuthorityList("GUEST"));
+        List<Object> sessions =
+                List.of(new WebAuthenticationDetails("127.0.0.1", "a"), new WebAuthenticationDetails("127.0.0.2", "b"));
+
+        with(api -> {
+            assertThat(locksOf(api, ann, sessions)).hasSize(1);
+            assertThat(locksOf(api, ann, List.of("acme", "globex"))).hasSize(2);
+            assertThat(locksOf(api, guest, sessions)).hasSize(2);
+        });
+    }
+
+    private static Set<String> locksOf(Api api, AbstractAuthenticationToken login, List<Object> details) {
+        Set<String> locks = new HashSet<>();
+        for (Object each : details) {
+            login.setDetails(each);
+            locks.add(api.pay(login, null));
+        }
+        return locks;
     }
 }
