@@ -29,17 +29,20 @@ final class TableCleanup {
 
     /**
      * Precedes each statement behind a pooler, whose sessions lack these settings. The driver sends both as one
-     * transaction, with which the settings end.
+     * transaction, with which the settings end. In its simple query mode, they end too early to have an effect.
      */
     private static final String NO_SCANS =
             "select set_config(name, 'off', true) from pg_settings where name in ('enable_seqscan', 'enable_sort');";
 
-    /** The array is built once. With outdated statistics, a join would run the subquery again for each row. */
+    /**
+     * Each array is built once, and the planner assumes that it is short. It would prefer a scan for a long list, and
+     * with outdated statistics it would run the subquery of a join again for each row.
+     */
     private static final String POSTGRES_DELETE_ALL = """
         delete from %1$s
         where version = any (?::bigint[]) and name = any (array(
             select name from %1$s
-            where version = any (?::bigint[]) and name = any (?::text[])
+            where version = any (?::bigint[]) and name = any (array(select unnest(?::text[])))
             for update skip locked))\
         """;
 

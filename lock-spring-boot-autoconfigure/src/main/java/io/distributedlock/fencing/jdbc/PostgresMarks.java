@@ -19,9 +19,10 @@ final class PostgresMarks {
         where %1$s.token < excluded.token or (%1$s.token = excluded.token and %1$s.holder = excluded.holder)\
         """;
 
-    /** These settings end with the cleanup's own transaction. */
+    /** These settings end with the cleanup's transaction. Without an index, the scan would otherwise be compiled. */
     private static final String NO_SCANS =
-            "select set_config('enable_seqscan', 'off', true), set_config('enable_sort', 'off', true)";
+            "select set_config('enable_seqscan', 'off', true), set_config('enable_sort', 'off', true),"
+                    + " set_config('jit', 'off', true)";
 
     /**
      * Checks the time twice, because a mark may be used between its selection and its deletion. The order leads the
