@@ -5,6 +5,7 @@ import io.distributedlock.testkit.contract.LockBackendContract;
 import io.distributedlock.testserver.EmbeddedDatabase;
 import io.distributedlock.testserver.PostgresServerExtension;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -82,6 +83,14 @@ class PlainContractTests {
     class WithTenConnections extends LockBackendContract {
         @RegisterExtension
         static final PostgresServerExtension postgres = PostgresServerExtension.own();
+
+        /** The clauses run concurrently, each with two backends. */
+        @BeforeAll
+        static void allowMoreSessions() throws Exception {
+            new TestDatabase(postgres.url()).execute("alter system set max_connections = 600");
+            postgres.kill();
+            postgres.start();
+        }
 
         @Override
         protected BackendFixture newFixture() {
