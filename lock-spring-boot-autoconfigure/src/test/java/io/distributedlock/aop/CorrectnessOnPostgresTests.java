@@ -215,7 +215,7 @@ class CorrectnessOnPostgresTests {
     }
 
     @Test
-    void fenceCostsOneStatementOnPostgresAndTwoForANewName() {
-        CorrectnessStatementsTests.assertOneStatementAndTwoForANewName(postgres.url());
+    void fenceCostsOneStatementOnPostgres() {
+        CorrectnessStatementsTests.assertStatements(postgres.url(), "insert into lock_fence");
     }
 }

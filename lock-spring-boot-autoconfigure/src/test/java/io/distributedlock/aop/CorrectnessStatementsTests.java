@@ -41,7 +41,8 @@ class CorrectnessStatementsTests {
         }
     }
 
-    static void assertOneStatementAndTwoForANewName(String url) {
+    /** @param forANewName how the fence's statements begin. A known name needs only the first */
+    static void assertStatements(String url, String... forANewName) {
         Locking.application(Work.class, Statements.class)
                 .withConfiguration(AutoConfigurations.of(
                         DataSourceAutoConfiguration.class,
@@ -61,21 +62,22 @@ class CorrectnessStatementsTests {
 
                     sent.clear();
                     work.correct(id);
-                    assertThat(sent).hasSize(3).endsWith(Work.SQL);
-                    assertThat(sent.get(0)).startsWith("update lock_fence set");
-                    assertThat(sent.get(1)).startsWith("insert into lock_fence");
+                    assertThat(sent).hasSize(forANewName.length + 1).endsWith(Work.SQL);
+                    for (int i = 0; i < forANewName.length; i++) {
+                        assertThat(sent.get(i)).startsWith(forANewName[i]);
+                    }
 
                     for (int again = 0; again < 3; again++) {
                         sent.clear();
                         work.correct(id);
                         assertThat(sent).hasSize(2).endsWith(Work.SQL);
-                        assertThat(sent.get(0)).startsWith("update lock_fence set");
+                        assertThat(sent.get(0)).startsWith(forANewName[0]);
                     }
                 });
     }
 
     @Test
     void fenceCostsOneStatementOnH2AndTwoForANewName() {
-        assertOneStatementAndTwoForANewName("jdbc:h2:mem:" + UUID.randomUUID());
+        assertStatements("jdbc:h2:mem:" + UUID.randomUUID(), "update lock_fence set", "insert into lock_fence");
     }
 }
