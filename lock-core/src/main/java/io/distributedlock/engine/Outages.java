@@ -5,6 +5,7 @@ import io.distributedlock.spi.support.Alarms;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
@@ -26,6 +27,7 @@ final class Outages {
     private static final int MAX_NAMES_TRIED = 10_000;
 
     private final Map<String, Outage> byShard = new ConcurrentHashMap<>();
+    private final Set<Probe> running = ConcurrentHashMap.newKeySet();
     private final LockBackend backend;
     private final StartupCheck startup;
     private final OutageLog log;
@@ -117,6 +119,17 @@ final class Outages {
         }
     }
 
+    /** Releases the claims of all probes while the connections are still open. Does not wait for the store. */
+    void stop() {
+        running.forEach(this::withdraw);
+    }
+
+    private void withdraw(Probe probe) {
+        if (running.remove(probe)) {
+            probe.end();
+        }
+    }
+
     private void probe(String name, String shard, Outage outage) {
         if (!outage.hasEnded()) {
             Probe probe = new Probe(
@@ -125,6 +138,7 @@ final class Outages {
                     clock.environment(),
                     outage.isConfirmed(),
                     () -> end(shard, outage));
+            running.add(probe);
             tick(probe, name, shard, outage, clock.now());
         }
     }
@@ -142,7 +156,8 @@ final class Outages {
     /** @param last the time of the previous tick */
     private void tick(Probe probe, String name, String shard, Outage outage, ClockReading last) {
         ClockReading now = clock.now();
-        if (startup.isStopped() || startup.isRunning()) {
+        if (startup.isStopped() || startup.isRunning() || !running.contains(probe)) {
+            withdraw(probe);
             byShard.remove(shard, outage); // the connections were closed
             outage.verdict.complete(false);
             return;
@@ -155,7 +170,7 @@ final class Outages {
         if (!provesNothing && probe.tick()) {
             after(Probe.TICK, () -> tick(probe, name, shard, outage, now));
         } else {
-            probe.end();
+            withdraw(probe);
             if (!provesNothing) {
                 outage.confirm(probe, now.nanos());
             } else if (!outage.isExpired(now.nanos())) {

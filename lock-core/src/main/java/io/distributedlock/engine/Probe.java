@@ -6,9 +6,9 @@ import io.distributedlock.spi.LockBackend;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.support.Causes;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +34,7 @@ final class Probe {
     private final Environment environment;
     private final boolean isRepeated;
     private final Runnable onReply;
-    private final List<LockClaim> claims = new ArrayList<>();
+    private final List<LockClaim> claims = new CopyOnWriteArrayList<>();
     private int ticks;
     private CompletableFuture<?> lastAttempt = new CompletableFuture<>();
     private volatile boolean ended;
@@ -86,6 +86,9 @@ final class Probe {
 
     private void attempt(LockClaim claim) {
         lastAttempt = send(() -> backend.acquire(claim)).whenComplete((grant, thrown) -> replied(thrown));
+        if (ended) {
+            release(claim); // the engine has stopped concurrently
+        }
     }
 
     private void replied(@Nullable Throwable thrown) {
@@ -111,7 +114,11 @@ final class Probe {
 
     void end() {
         ended = true;
-        claims.forEach(claim -> send(() -> backend.release(claim, Duration.ZERO)));
+        claims.forEach(this::release);
+    }
+
+    private void release(LockClaim claim) {
+        send(() -> backend.release(claim, Duration.ZERO));
     }
 
     /** A backend that throws is treated like a request that failed. */

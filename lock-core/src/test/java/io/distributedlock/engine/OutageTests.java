@@ -14,6 +14,7 @@ import io.distributedlock.engine.SwitchableBackend.Line;
 import io.distributedlock.internal.lease.CallOptions;
 import io.distributedlock.internal.lease.EngineDiagnostics;
 import io.distributedlock.internal.lease.EngineWiring;
+import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.Renewal;
 import io.distributedlock.spi.support.Causes;
 import java.time.Duration;
@@ -331,5 +332,23 @@ class OutageTests extends EngineFixture {
         assertThat(lines.subList(1, 3))
                 .allMatch(count -> count.matches(".*is still failing after .* their lock: \\d+\\..*"));
         assertThat(lines.get(3)).containsPattern("has recovered after [67]\\ds").contains("of which 1 ran without it");
+    }
+
+    @Test
+    void stopReleasesTheClaimOfARunningProbe() {
+        backend.line = Line.REPLIES_LOST;
+        call();
+        time.pass(ofMillis(100));
+        String probed = backend.acquires.stream()
+                .map(LockClaim::name)
+                .filter(name -> name.startsWith("outage-probe:"))
+                .findFirst()
+                .orElseThrow();
+        assertThat(store.inspect(probed).join().holders()).hasSize(1);
+        backend.line = Line.UP;
+
+        engine.stopNow();
+
+        assertThat(store.inspect(probed).join().holders()).isEmpty();
     }
 }
