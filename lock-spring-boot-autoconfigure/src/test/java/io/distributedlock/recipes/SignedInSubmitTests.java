@@ -120,6 +120,8 @@ class SignedInSubmitTests {
     @CsvSource({
         "Bearer, /principal, ann, bob",
         "Bearer, /annotated, ann, bob",
+        "Bearer, /principal, ann@north, ann@south",
+        "Bearer, /annotated, ann@north, ann@south",
         "Basic, /principal, ann, bob",
         "Basic, /annotated, ann, bob",
         "Basic, /principal, ann@1, ann@2",
@@ -152,8 +154,11 @@ class SignedInSubmitTests {
         if (scheme.equals("Basic")) {
             return "Basic " + HttpHeaders.encodeBasicAuth(user, "secret", UTF_8);
         }
-        JwtEncoderParameters claims =
-                JwtEncoderParameters.from(JwtClaimsSet.builder().subject(user).build());
+        String[] parts = (user + "@shop").split("@", -1);
+        JwtEncoderParameters claims = JwtEncoderParameters.from(JwtClaimsSet.builder()
+                .subject(parts[0])
+                .issuer("urn:" + parts[1])
+                .build());
         return "Bearer "
                 + NimbusJwtEncoder.withSecretKey(KEY).build().encode(claims).getTokenValue();
     }
