@@ -35,6 +35,16 @@ record BareExpression(String fix, boolean isCertain) {
 
     private static final Pattern PLAIN_TEXT = Pattern.compile("([^#{}']|(?<=\\$)\\{[^{}]*})*");
 
+    private static final Pattern JOINS_TEXT = Pattern.compile("'\\s*\\+|\\+\\s*'");
+
+    /** Returns the fix as a message states it, with a warning if a concatenation could not be split. */
+    String advice() {
+        String advice = "write \"" + fix + "\"";
+        return JOINS_TEXT.matcher(fix).find()
+                ? "make sure that no operand of + can be null, which SpEL would join as the text 'null', and " + advice
+                : advice;
+    }
+
     static Optional<BareExpression> of(String name) {
         boolean hasBraces = name.contains("#{");
         if (hasBraces && !CONCATENATED.matcher(name).find()) {

@@ -141,4 +141,14 @@ class PastedKeyTests {
                 .isThrownBy(() -> expressions.template(name))
                 .withMessageContaining("#root has method, methodName");
     }
+
+    @Test
+    void adviceThatStillJoinsTextWarnsOfNull() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> names("#id > 0 ? 'order:' + #note : 'none'"))
+                .withMessageContaining("no operand of + can be null");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> names("'order:' + #note"))
+                .withMessageNotContaining("null");
+    }
 }
