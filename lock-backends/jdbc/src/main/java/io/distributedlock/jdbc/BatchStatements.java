@@ -122,9 +122,9 @@ final class BatchStatements {
         }
     }
 
-    private static List<Stored> byPosition(PreparedStatement read, int count) throws SQLException {
+    private List<Stored> byPosition(PreparedStatement read, int count) throws SQLException {
         List<Stored> records = new ArrayList<>(Collections.nCopies(count, NO_ROW));
-        try (ResultSet rows = read.executeQuery()) {
+        try (ResultSet rows = table.planning().query(read)) {
             while (rows.next()) {
                 records.set(rows.getInt(5), LockTable.stored(rows));
             }
@@ -193,7 +193,7 @@ final class BatchStatements {
         upsert.setArray(4, array("text", writes, Write::queue));
         upsert.setArray(5, expected);
         Map<Long, WriteResult> written = new HashMap<>();
-        try (ResultSet rows = table.commit(upsert, upsert::executeQuery)) {
+        try (ResultSet rows = table.commit(upsert, () -> table.planning().query(upsert))) {
             while (rows.next()) {
                 written.put(rows.getLong(1), WriteResult.written(rows.getLong(2)));
             }
@@ -253,8 +253,9 @@ final class BatchStatements {
                 statement.setLong(++column, write.version());
                 statement.setString(++column, write.queue());
             }
-            count = table.commit(statement, statement::executeUpdate);
-            OptionalLong time = count == writes.size() ? LockTable.time(statement) : OptionalLong.empty();
+            count = table.commit(statement);
+            OptionalLong time =
+                    count == writes.size() ? LockTable.time(statement.getGeneratedKeys()) : OptionalLong.empty();
             if (time.isPresent()) {
                 return Collections.nCopies(count, WriteResult.of(time));
             }

@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -53,7 +54,7 @@ final class PlainTable extends LockTable {
 
     /** Returns the database's time, in microseconds. */
     long now() throws SQLException {
-        try (ResultSet time = prepare("%2$s", sql.clock()).executeQuery()) {
+        try (ResultSet time = planning().query(prepare("%2$s", sql.clock()))) {
             Object value = time.next() ? time.getObject(1) : null;
             if (value == null) {
                 throw new SQLException("The query returned no time");
@@ -86,7 +87,7 @@ final class PlainTable extends LockTable {
         PreparedStatement read =
                 bound("select lock_version, claims, written from %1$s where id = ?", PlainSql.keyOf(row));
         Stored stored;
-        try (ResultSet found = read.executeQuery()) {
+        try (ResultSet found = planning().query(read)) {
             if (!found.next()) {
                 return new Stored(0, "", 0, 0);
             }
@@ -137,8 +138,7 @@ final class PlainTable extends LockTable {
 
     @Override
     void delete(String row) throws SQLException {
-        PlainSql.counted(
-                bound("delete from %1$s where id = ?", PlainSql.keyOf(row)).executeUpdate());
+        PlainSql.counted(planning().update(bound("delete from %1$s where id = ?", PlainSql.keyOf(row))));
     }
 
     /**
@@ -157,7 +157,7 @@ final class PlainTable extends LockTable {
         find.setMaxRows(limit);
         Map<String, Long> free = new HashMap<>();
         int count = 0;
-        try (ResultSet rows = find.executeQuery()) {
+        try (ResultSet rows = planning().query(find)) {
             for (; rows.next(); count++) {
                 Stored stored = stored(rows, now);
                 String id = rows.getString(4);
@@ -168,9 +168,8 @@ final class PlainTable extends LockTable {
         }
         int kept = count;
         for (Map.Entry<String, Long> row : free.entrySet()) {
-            kept -= PlainSql.counted(
-                    bound("delete from %1$s where id = ? and lock_version = ?", row.getKey(), row.getValue())
-                            .executeUpdate());
+            kept -= PlainSql.counted(planning()
+                    .update(bound("delete from %1$s where id = ? and lock_version = ?", row.getKey(), row.getValue())));
         }
         if (count == limit) {
             return Optional.of(range + " " + kept);
@@ -191,7 +190,7 @@ final class PlainTable extends LockTable {
     }
 
     private int change(PreparedStatement statement) throws SQLException {
-        return PlainSql.counted(commit(statement, statement::executeUpdate));
+        return PlainSql.counted(commit(statement));
     }
 
     /** No portable query tells. */
@@ -206,7 +205,7 @@ final class PlainTable extends LockTable {
     }
 
     @Override
-    PreparedStatement limited(PreparedStatement statement) throws SQLException {
+    <S extends Statement> S limited(S statement) throws SQLException {
         statement.setQueryTimeout(TIMEOUT_SECONDS);
         return super.limited(statement);
     }

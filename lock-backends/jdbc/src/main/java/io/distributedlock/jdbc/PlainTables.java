@@ -42,8 +42,8 @@ final class PlainTables {
             settings.setReadCommitted();
         }
         PlainTable table = new PlainTable(connection, sql.get(), name);
-        if (isPooled || (isPostgres && !settings.disableScans())) {
-            table.planEachTime();
+        if (isPostgres) {
+            table.avoidScans(settings, isPooled);
         }
         checkOnce(table);
         return Optional.of(table);

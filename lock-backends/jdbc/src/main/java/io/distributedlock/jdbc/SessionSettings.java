@@ -37,11 +37,18 @@ final class SessionSettings {
 
     void enableAutoCommit() throws SQLException {
         boolean before = connection.getAutoCommit();
-        // Always, because MySQL's driver does not notice if init SQL has turned it off.
+        // MySQL's driver does not notice if init SQL has turned it off.
+        if (before && hasMySqlDriver() && "0".equals(read("select @@autocommit")[0])) {
+            changes.push(() -> execute("set autocommit = 0"));
+        }
         connection.setAutoCommit(true);
         if (!before) {
             changes.push(() -> connection.setAutoCommit(false));
         }
+    }
+
+    boolean hasMySqlDriver() throws SQLException {
+        return String.valueOf(connection.getMetaData().getDriverName()).startsWith("MySQL");
     }
 
     void setReadCommitted() throws SQLException {

@@ -4,6 +4,7 @@ import java.sql.Array;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -27,12 +28,9 @@ final class TableCleanup {
         straight_join %1$s force index (primary) on %1$s.name = unlocked.name and %1$s.version = unlocked.version\
         """;
 
-    /**
-     * Precedes each statement behind a pooler, whose sessions lack these settings. The driver sends both as one
-     * transaction, with which the settings end. In its simple query mode, they end too early to have an effect.
-     */
-    private static final String NO_SCANS =
-            "select set_config(name, 'off', true) from pg_settings where name in ('enable_seqscan', 'enable_sort');";
+    private static final String FIND =
+            "select version, case when written < %2$s - ? then queue end, written, %2$s, name"
+                    + " from %1$s where name > ? order by name";
 
     /**
      * Each array is built once, and the planner assumes that it is short. It would prefer a scan for a long list, and
@@ -59,15 +57,11 @@ final class TableCleanup {
      * @return the name after which to continue; empty at the end of the table
      */
     Optional<String> deleteFree(Duration unusedFor, String after) throws SQLException {
-        PreparedStatement find = prepare("select version, case when written < %2$s - ? then queue end, written, %2$s,"
-                + " name from %1$s where name > ? order by name"
-                + table.dialect().first(BATCH));
-        find.setLong(1, unusedFor.toNanos() / 1000);
-        find.setString(2, after);
+
         Map<String, Long> free = new LinkedHashMap<>();
         String last = after;
         int count = 0;
-        try (ResultSet rows = query(find)) {
+        try (ResultSet rows = find(unusedFor.toNanos() / 1000, after)) {
             while (rows.next()) {
                 count++;
                 last = rows.getString(5);
@@ -86,17 +80,20 @@ final class TableCleanup {
         return count < BATCH ? Optional.empty() : Optional.of(last);
     }
 
-    private PreparedStatement prepare(String sql) throws SQLException {
-        return table.prepare(table.isPooled() ? NO_SCANS + sql : sql);
-    }
-
-    private ResultSet query(PreparedStatement statement) throws SQLException {
-        if (!table.isPooled()) {
-            return statement.executeQuery();
+    private ResultSet find(long unusedMicros, String after) throws SQLException {
+        String sql = FIND + table.dialect().first(BATCH);
+        if (table.planning() != Planning.SIMPLE_QUERIES) {
+            PreparedStatement find = table.prepare(sql);
+            find.setLong(1, unusedMicros);
+            find.setString(2, after);
+            return table.planning().query(find);
         }
-        statement.execute();
-        statement.getMoreResults();
-        return statement.getResultSet();
+
+        Statement find = table.limited(table.connection().createStatement());
+        find.execute(withoutParameters(sql, unusedMicros, after));
+        find.getMoreResults();
+        find.closeOnCompletion();
+        return find.getResultSet();
     }
 
     /** H2 runs a locking subquery again for each row, which makes {@link #deleteAll} quadratic. */
@@ -106,19 +103,37 @@ final class TableCleanup {
             delete.setString(1, row.getKey());
             delete.setLong(2, row.getValue());
             delete.setLong(3, row.getValue());
-            table.commit(delete, delete::executeUpdate);
+            table.commit(delete);
         }
     }
 
     private void deleteInPostgres(Map<String, Long> versions) throws SQLException {
-        PreparedStatement delete = prepare(POSTGRES_DELETE_ALL);
+
         Array listed =
                 table.connection().createArrayOf("bigint", versions.values().toArray());
+        Array names = table.connection().createArrayOf("text", versions.keySet().toArray());
+        if (table.planning() == Planning.SIMPLE_QUERIES) {
+            try (Statement delete = table.limited(table.connection().createStatement())) {
+                table.commit(
+                        delete, () -> delete.execute(withoutParameters(POSTGRES_DELETE_ALL, listed, listed, names)));
+            }
+            return;
+        }
+        PreparedStatement delete = table.prepare(POSTGRES_DELETE_ALL);
         delete.setArray(1, listed);
         delete.setArray(2, listed);
-        delete.setArray(
-                3, table.connection().createArrayOf("text", versions.keySet().toArray()));
-        table.commit(delete, delete::execute);
+        delete.setArray(3, names);
+        table.commit(delete);
+    }
+
+    private String withoutParameters(String sql, Object... values) throws SQLException {
+        String[] parts = sql.formatted(table.name(), table.dialect().clock).split("\\?", -1);
+        StringBuilder text = new StringBuilder(Planning.NO_SCANS).append(parts[0]);
+        for (int i = 0; i < values.length; i++) {
+            text.append(PostgresSession.literal(table.connection(), values[i].toString()))
+                    .append(parts[i + 1]);
+        }
+        return text.toString();
     }
 
     private void deleteAll(Map<String, Long> versions) throws SQLException {
@@ -131,7 +146,7 @@ final class TableCleanup {
                 delete.setString(++column, row.getKey());
                 delete.setLong(count + column, row.getValue());
             }
-            table.commit(delete, delete::executeUpdate);
+            table.commit(delete);
         }
     }
 }

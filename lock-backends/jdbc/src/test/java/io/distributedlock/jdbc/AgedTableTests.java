@@ -40,10 +40,11 @@ class AgedTableTests {
         return database;
     }
 
-    /** Adds the rows of locks that have long been free. */
+    /** Adds the rows of locks that have long been free. Their names need escaping in SQL. */
     private static void grow(TestDatabase database) throws SQLException {
-        database.execute("insert into %s select md5(i::text), %s i, 1, '1' from generate_series(1, %s) i"
-                .formatted(database.table(), database.plain() == null ? "" : "'old',", GROWTH));
+        database.execute(
+                "insert into %s select left(md5(i::text), 20) || '''?;\\{', %s i, 1, '1' from generate_series(1, %s) i"
+                        .formatted(database.table(), database.plain() == null ? "" : "'old',", GROWTH));
     }
 
     /** Acquires, renews and releases locks concurrently, so that several share a statement. */
@@ -129,22 +130,52 @@ class AgedTableTests {
                 }));
     }
 
-    @ParameterizedTest(name = "plain dialect: {0}, pooler: {1}, statistics: {2}")
+    @ParameterizedTest(name = "plain dialect: {0}")
+    @ValueSource(booleans = {false, true})
+    void smallTableIsNotScannedBehindAPooler(boolean isPlain) throws Exception {
+        TestDatabase database = withNewTable(isPlain);
+        int locks = 150;
+        try (PgBouncer pooler = PgBouncer.before(postgres.url());
+                JdbcLockBackend backend =
+                        database.backend(new TestDatabase(pooler.urlWithPreparedStatements()), "test")) {
+            lock(backend, 0, 10);
+            database.execute("analyze " + database.table());
+            for (int i = 10; i < locks; i += 10) {
+                lock(backend, i, 1);
+                lock(backend, i + 1, 9);
+            }
+            assertThat(new TestDatabase(pooler.urlWithPreparedStatements())
+                            .count("pg_settings where name = 'enable_seqscan' and setting = 'on'"))
+                    .isOne();
+        }
+
+        assertThat(RowsRead.from(postgres.url(), database.table(), locks)).isBetween((long) locks, 10L * locks);
+    }
+
+    @ParameterizedTest(name = "plain dialect: {0}, connection: {1}, statistics: {2}")
     @CsvSource({
-        "false, false, none",
-        "false, false, small",
-        "false, false, emptied",
-        "false, true, none",
-        "false, true, small",
-        "false, true, emptied",
-        "true, false, emptied"
+        "false, direct, none",
+        "false, direct, small",
+        "false, direct, emptied",
+        "false, extended, none",
+        "false, extended, small",
+        "false, extended, emptied",
+        "false, simple, none",
+        "false, simple, emptied",
+        "true, direct, emptied",
+        "true, extended, emptied",
+        "true, simple, emptied"
     })
-    void cleanupReadsEachRowAFewTimes(boolean isPlain, boolean isPooled, String statistics) throws Exception {
+    void cleanupReadsEachRowAFewTimes(boolean isPlain, String queryMode, String statistics) throws Exception {
+        boolean isPooled = !queryMode.equals("direct");
         int emptied = statistics.equals("emptied") ? GROWTH : 0;
         TestDatabase database = withNewTable(isPlain);
         try (PgBouncer pooler = isPooled ? PgBouncer.before(postgres.url()) : null;
                 JdbcLockBackend backend = database.backend(
-                        isPooled ? new TestDatabase(pooler.urlWithPreparedStatements()) : database, "test")) {
+                        isPooled
+                                ? new TestDatabase(pooler.urlWithPreparedStatements() + "&preferQueryMode=" + queryMode)
+                                : database,
+                        "test")) {
             if (emptied > 0) {
                 grow(database);
                 database.execute("delete from " + database.table());

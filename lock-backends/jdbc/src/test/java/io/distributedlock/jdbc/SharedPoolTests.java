@@ -125,8 +125,9 @@ class SharedPoolTests {
             for (String url : List.of(mariaDb.url(), mariaDb.url().replace("jdbc:mariadb:", "jdbc:mysql:"))) {
                 assertSessionIsReturnedUnchanged(
                         new TestDatabase(url),
-                        "set sql_safe_updates = 1, sql_mode = ''",
-                        "select concat_ws(' ', @@lock_wait_timeout, @@innodb_lock_wait_timeout, @@sql_safe_updates, @@sql_mode)");
+                        "set sql_safe_updates = 1, sql_mode = '', autocommit = 0",
+                        "select concat_ws(' ', @@autocommit, @@lock_wait_timeout, @@innodb_lock_wait_timeout,"
+                                + " @@sql_safe_updates, @@sql_mode)");
             }
         }
     }
