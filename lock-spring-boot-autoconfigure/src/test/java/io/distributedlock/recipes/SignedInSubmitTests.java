@@ -85,6 +85,10 @@ class SignedInSubmitTests {
         @PostMapping("/annotated")
         public void withUser(@RequestBody Cart cart, @AuthenticationPrincipal Object user) {}
 
+        @PostMapping("/digest")
+        @DistributedLock(name = "order:#{digest(#root.args)}", waitTime = "0", minHoldTime = "5s")
+        public void withoutName(@RequestBody Cart cart, Principal user) {}
+
         @PostMapping("/listed")
         @DistributedLock(name = "order:#{digest({#user.id, #cart})}", waitTime = "0", minHoldTime = "5s")
         public void order(@ModelAttribute(name = "user", binding = false) Customer user, @RequestBody Cart cart) {}
@@ -122,6 +126,7 @@ class SignedInSubmitTests {
         "Bearer, /annotated, ann, bob",
         "Bearer, /principal, ann@north, ann@south",
         "Bearer, /annotated, ann@north, ann@south",
+        "Bearer, /digest, nameless@shop@1, nameless@shop@2",
         "Basic, /principal, ann, bob",
         "Basic, /annotated, ann, bob",
         "Basic, /principal, ann@1, ann@2",
@@ -155,10 +160,9 @@ class SignedInSubmitTests {
             return "Basic " + HttpHeaders.encodeBasicAuth(user, "secret", UTF_8);
         }
         String[] parts = (user + "@shop").split("@", -1);
-        JwtEncoderParameters claims = JwtEncoderParameters.from(JwtClaimsSet.builder()
-                .subject(parts[0])
-                .issuer("urn:" + parts[1])
-                .build());
+        JwtClaimsSet.Builder token = JwtClaimsSet.builder().issuer("urn:" + parts[1]);
+        JwtEncoderParameters claims = JwtEncoderParameters.from(
+                (user.startsWith("nameless") ? token.claim("user_name", user) : token.subject(parts[0])).build());
         return "Bearer "
                 + NimbusJwtEncoder.withSecretKey(KEY).build().encode(claims).getTokenValue();
     }
