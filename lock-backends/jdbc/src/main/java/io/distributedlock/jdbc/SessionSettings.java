@@ -39,6 +39,7 @@ final class SessionSettings {
         boolean before = connection.getAutoCommit();
         // MySQL's driver does not notice if init SQL has turned it off.
         if (before && hasMySqlDriver() && "0".equals(read("select @@autocommit")[0])) {
+            execute("set autocommit = 1");
             changes.push(() -> execute("set autocommit = 0"));
         }
         connection.setAutoCommit(true);

@@ -105,18 +105,23 @@ class SharedPoolTests {
 
         @Test
         void lockIsCommittedAlthoughInitSqlHasTurnedAutoCommitOff() throws Exception {
-            TestDatabase database = new TestDatabase(mariaDb.url().replace("jdbc:mariadb:", "jdbc:mysql:"));
+            TestDatabase database = new TestDatabase(
+                    mariaDb.url().replace("jdbc:mariadb:", "jdbc:mysql:") + "&useLocalSessionState=true");
             database.createTable();
             try (Connection session = database.getConnection();
-                    Statement init = session.createStatement();
-                    Client client = new Client(
-                            new JdbcLockBackend(poolOf(session, () -> true), "init", database.table(), null, 1))) {
+                    Statement init = session.createStatement()) {
                 init.execute("set autocommit = 0");
 
-                client.acquire("order");
+                try (Client client = new Client(
+                        new JdbcLockBackend(poolOf(session, () -> true), "init", database.table(), null, 1))) {
+                    client.acquire("order");
 
-                assertThat(database.count("distributed_lock where name = 'init:order'"))
-                        .isOne();
+                    assertThat(database.count("distributed_lock where name = 'init:order'"))
+                            .isOne();
+                }
+                await().untilAsserted(() -> assertThat(init.executeQuery("select 1 from dual where @@autocommit = 0")
+                                .next())
+                        .isTrue());
             }
         }
 
