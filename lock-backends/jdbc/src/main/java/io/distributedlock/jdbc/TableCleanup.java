@@ -57,7 +57,6 @@ final class TableCleanup {
      * @return the name after which to continue; empty at the end of the table
      */
     Optional<String> deleteFree(Duration unusedFor, String after) throws SQLException {
-
         Map<String, Long> free = new LinkedHashMap<>();
         String last = after;
         int count = 0;
@@ -108,7 +107,6 @@ final class TableCleanup {
     }
 
     private void deleteInPostgres(Map<String, Long> versions) throws SQLException {
-
         Array listed =
                 table.connection().createArrayOf("bigint", versions.values().toArray());
         Array names = table.connection().createArrayOf("text", versions.keySet().toArray());

@@ -112,6 +112,19 @@ class AgedTableTests {
         assertCheapAfterAQuietNight(database, withUnknownSetting(DataSource.class, database), () -> {});
     }
 
+    @Test
+    void cleanupWorksWithForcedBinaryTransfer() throws Exception {
+        TestDatabase database = withNewTable(false);
+        database.execute("insert into %s values ('old', 1, 1, '1')".formatted(database.table()));
+        try (PgBouncer pooler = PgBouncer.before(postgres.url());
+                JdbcLockBackend backend = database.backend(
+                        new TestDatabase(pooler.urlWithPreparedStatements() + "&prepareThreshold=-1"), "test")) {
+            backend.deleteUnused();
+        }
+
+        assertThat(database.count(database.table())).isZero();
+    }
+
     /** Misspells the setting, so that the server refuses it. */
     private static <T> T withUnknownSetting(Class<T> type, Object target) {
         return type.cast(Proxy.newProxyInstance(

@@ -19,7 +19,7 @@ final class PostgresMarks {
         where %1$s.token < excluded.token or (%1$s.token = excluded.token and %1$s.holder = excluded.holder)\
         """;
 
-    /** These settings end with the cleanup's transaction. Without an index, the scan would otherwise be compiled. */
+    /** These settings end with the cleanup's transaction. JIT would compile a scan that cannot be avoided. */
     private static final String NO_SCANS =
             "select set_config('enable_seqscan', 'off', true), set_config('enable_sort', 'off', true),"
                     + " set_config('jit', 'off', true)";
