@@ -10,11 +10,13 @@ import io.distributedlock.Locking.LockProbe;
 import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.OnContention;
 import java.util.List;
+import java.util.function.IntSupplier;
 import org.junit.jupiter.api.Test;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.framework.autoproxy.DefaultAdvisorAutoProxyCreator;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -85,5 +87,41 @@ class AlreadyProxiedBeanTests {
     @Test
     void beanWithAProxyFromTheApplicationIsLocked() {
         assertLocked(OwnProxy.class);
+    }
+
+    @Test
+    void frozenProxyWithoutLocksIsLeftAlone() {
+        ProxyFactory proxy = new ProxyFactory((IntSupplier) () -> 7);
+        proxy.setFrozen(true);
+
+        Locking.application()
+                .withBean(IntSupplier.class, () -> (IntSupplier) proxy.getProxy())
+                .run(context -> assertThat(context.getBean(IntSupplier.class).getAsInt())
+                        .isEqualTo(7));
+    }
+
+    static class SecondProxy implements BeanPostProcessor {
+        @Override
+        public Object postProcessAfterInitialization(Object bean, String name) {
+            if (!(bean instanceof Shelf)) {
+                return bean;
+            }
+            ProxyFactory proxy = new ProxyFactory();
+            proxy.setTarget(bean);
+            return proxy.getProxy();
+        }
+    }
+
+    static class Shelf extends Locking.LockProbe {
+        @DistributedLock("shelf")
+        public List<String> run() {
+            return held();
+        }
+    }
+
+    @Test
+    void lockedBeanMayGetASecondProxy() {
+        Locking.application(Shelf.class, SecondProxy.class)
+                .run(context -> assertThat(context.getBean(Shelf.class).run()).containsExactly("shelf"));
     }
 }

@@ -12,6 +12,7 @@ import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -106,8 +107,10 @@ class AsyncMethodTests {
         @Async
         @DistributedLock(value = "order:1", waitTime = "1h")
         public Future<String> plain() {
-            return CompletableFuture.completedFuture(
-                    Thread.currentThread().getName() + locks.held().size());
+            FutureTask<String> task = new FutureTask<>(
+                    () -> Thread.currentThread().getName() + locks.held().size());
+            task.run();
+            return task;
         }
 
         @Async

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.Mockito.doThrow;
+import static org.mockito.Mockito.mock;
 
 import io.distributedlock.Lease;
 import io.distributedlock.LockListener;
@@ -15,6 +18,8 @@ import io.distributedlock.Locking;
 import io.distributedlock.LossReason;
 import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.OnLoss;
+import io.distributedlock.engine.LockEngine;
+import io.distributedlock.memory.InMemoryLockBackend;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +46,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -129,7 +135,7 @@ class CommitCheckTests {
         }
 
         @Transactional
-        @DistributedLock(name = "stock")
+        @DistributedLock(name = {"shelf", "stock"})
         public String loseAfterTheCommit() {
             write();
             TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
@@ -144,6 +150,13 @@ class CommitCheckTests {
         @DistributedLock(name = "stock")
         public void loseAfterAnInnerCommit() {
             new TransactionTemplate(transactions).executeWithoutResult(status -> write());
+            Locking.lose("stock", locks);
+        }
+
+        @Transactional
+        @DistributedLock("stock")
+        public void loseAndRollBack() {
+            TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
             Locking.lose("stock", locks);
         }
 
@@ -235,7 +248,50 @@ class CommitCheckTests {
 
     @Test
     void lossBeforeTheCommitRollsBack() {
-        run((context, stock) -> assertRolledBack(context, stock::loseBeforeTheCommit));
+        run((context, stock) -> {
+            assertRolledBack(context, stock::loseBeforeTheCommit);
+
+            inTransaction(context, () -> write(context));
+            assertThat(sold(context)).as("the thread's next transaction").isOne();
+        });
+    }
+
+    @Test
+    void lossIsThrownIfTheMethodHasRolledBack() {
+        run((context, stock) ->
+                assertThatExceptionOfType(LockLostException.class).isThrownBy(stock::loseAndRollBack));
+    }
+
+    @Test
+    void lossRollsBackAlthoughTheLockManagerCannotListItsLeases() {
+        try (InMemoryLockBackend store = new InMemoryLockBackend();
+                LockEngine engine = LockEngine.builder(store).build()) {
+            LockManager decorator = mock(LockManager.class, delegatesTo(engine));
+            doThrow(new UnsupportedOperationException()).when(decorator).currentAll();
+
+            run(
+                    APPLICATION.withBean(LockManager.class, () -> decorator),
+                    (context, stock) -> assertRolledBack(context, stock::loseBeforeTheCommit));
+        }
+    }
+
+    @Test
+    void lossRollsBackATransactionWhoseSavepointBeganUnderTheLock() {
+        run((context, stock) -> {
+            LockManager locks = context.getBean(LockManager.class);
+            List<Lease> open = new ArrayList<>();
+            TransactionTemplate nested = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
+            nested.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
+
+            assertThatExceptionOfType(LockLostException.class)
+                    .isThrownBy(() -> inTransaction(context, () -> {
+                        open.add(locks.acquire(LockRequest.of("stock")));
+                        nested.executeWithoutResult(status -> write(context));
+                        Locking.lose("stock", locks);
+                    }));
+            open.forEach(Lease::close);
+            assertThat(sold(context)).isZero();
+        });
     }
 
     @Test

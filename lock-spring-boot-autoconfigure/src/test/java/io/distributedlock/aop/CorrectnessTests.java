@@ -306,6 +306,18 @@ class CorrectnessTests {
     }
 
     @Test
+    void transactionThatBeganUnderAnotherLockIsRejected() {
+        run((context, stock) -> {
+            try (Lease other = context.getBean(LockManager.class).acquire(LockRequest.of("customer"))) {
+                assertThatIllegalStateException()
+                        .isThrownBy(
+                                () -> context.getBean(TransactionTemplate.class).execute(status -> stock.take()))
+                        .withMessageContaining("its transaction began before it acquired lock 'stock'");
+            }
+        });
+    }
+
+    @Test
     void transactionThatBeganBeforeTheLockIsRejected() {
         run((context, stock) -> {
             TransactionTemplate outer = context.getBean(TransactionTemplate.class);

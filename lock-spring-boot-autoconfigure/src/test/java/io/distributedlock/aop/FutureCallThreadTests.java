@@ -44,7 +44,7 @@ class FutureCallThreadTests {
             return calls.get();
         }
 
-        @DistributedLock("order:1")
+        @DistributedLock(name = "order:1", minHoldTime = "1h")
         public CompletableFuture<String> ship() {
             calls.incrementAndGet();
             return CompletableFuture.completedFuture("shipped");
@@ -89,6 +89,7 @@ class FutureCallThreadTests {
 
         void awaitFree() {
             await().untilAsserted(() -> assertThat(locks.held()).isEmpty());
+            await().until(() -> Locking.isFree("order:1", locks));
         }
     }
 
@@ -218,5 +219,17 @@ class FutureCallThreadTests {
                     at.awaitFree();
                     assertThat(at.orders().calls()).isZero();
                 }));
+    }
+
+    @Test
+    void resultArrivesIfTheCallerContextCanNoLongerBeRestored() {
+        with(at -> carrying(
+                () -> {
+                    if (at.orders().calls() > 0) {
+                        Thread.currentThread().setUncaughtExceptionHandler((thread, expected) -> {});
+                        throw new IllegalStateException("no trace");
+                    }
+                },
+                () -> assertThat(at.orders().ship()).succeedsWithin(30, SECONDS).isEqualTo("shipped")));
     }
 }

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import org.springframework.aop.framework.ProxyFactory;
 
 class LockInterceptorTests {
 
@@ -273,6 +274,27 @@ class LockInterceptorTests {
             context.getBean(Keys.class).skus(List.of(1, 2), true);
             assertThat(context.getBean(Templates.class).templates)
                     .containsExactly("order:#{#id}", "all", "sku:#{#skus}", "sku:#{#skus}");
+        });
+    }
+
+    static class Shelf {
+        @DistributedLock("shelf")
+        public int count() {
+            return 1;
+        }
+
+        public int capacity() {
+            return 9;
+        }
+    }
+
+    @Test
+    void interceptorOnAProxyOfTheApplicationPassesOtherMethodsThrough() {
+        Locking.application().run(context -> {
+            ProxyFactory proxy = new ProxyFactory(new Shelf());
+            proxy.addAdvice(context.getBean(LockInterceptor.class));
+
+            assertThat(((Shelf) proxy.getProxy()).capacity()).isEqualTo(9);
         });
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.endsWith;
 import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 
@@ -33,6 +34,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
+import org.springframework.test.context.bean.override.mockito.MockitoSpyBean;
 import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -43,7 +45,7 @@ import org.springframework.transaction.annotation.Transactional;
 @Isolated
 class MockedBeansTests {
 
-    @Import({Service.class, Other.class})
+    @Import({Service.class, Other.class, LockInterceptorTests.Shelf.class})
     @ImportAutoConfiguration({
         DataSourceAutoConfiguration.class,
         DataSourceTransactionManagerAutoConfiguration.class,
@@ -83,6 +85,16 @@ class MockedBeansTests {
 
     @Autowired
     Other real;
+
+    @MockitoSpyBean
+    LockInterceptorTests.Shelf spy;
+
+    @Test
+    void spiedMethodWithAPrimitiveResultCanBeStubbed() {
+        doReturn(7).when(spy).count();
+
+        assertThat(spy.count()).isEqualTo(7);
+    }
 
     @Test
     void mockNeedsNoProxy(CapturedOutput output) {

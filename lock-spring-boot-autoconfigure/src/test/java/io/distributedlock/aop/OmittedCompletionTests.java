@@ -19,6 +19,8 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.core.Ordered;
 import org.springframework.r2dbc.connection.R2dbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -197,5 +199,50 @@ class OmittedCompletionTests {
                         .thenMany(Flux.range(0, 20).flatMap(at.orders::reserve))
                         .then(Mono.fromRunnable(() -> assertThat(comparisons).hasValue(0))))
                 .block(SOON));
+    }
+
+    private static final class EarlyTimeout implements TransactionSynchronization, Ordered {
+        @Override
+        public int getOrder() {
+            return -1;
+        }
+
+        @Override
+        public Mono<Void> beforeCommit(boolean readOnly) {
+            return Mono.error(new TimeoutException());
+        }
+    }
+
+    @Test
+    void checkedExceptionOfAnEarlyCallbackReleasesTheLockAfterASuspension() {
+        with(at -> {
+            Mono<Void> work = TransactionSynchronizationManager.forCurrentTransaction()
+                    .doOnNext(active -> active.registerSynchronization(new EarlyTimeout()))
+                    .then(at.inTransaction(Mono.empty()));
+
+            StepVerifier.create(at.lockAndThen(work))
+                    .expectError(TimeoutException.class)
+                    .verify(SOON);
+
+            await().atMost(SOON).until(() -> !at.isHeld());
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noteIsAcceptedAfterATransactionAroundAReentry(boolean callbackFails) {
+        with(at -> {
+            Mono<Void> transaction =
+                    at.lockAndThen(register(Mono.empty(), callbackFails ? brokerIsDown() : Mono.empty()));
+
+            at.orders
+                    .locked(() -> {
+                        Lease lease = at.locks.current("order").orElseThrow();
+                        return transaction.onErrorComplete().then(Mono.fromRunnable(() -> lease.leaveNote("sold")));
+                    })
+                    .block(SOON);
+
+            assertThat(at.locks.inspect("order").note().text()).isEqualTo("sold");
+        });
     }
 }

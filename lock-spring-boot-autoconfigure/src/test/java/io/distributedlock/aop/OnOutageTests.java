@@ -51,6 +51,11 @@ public class OnOutageTests {
             return Mono.just("refreshed");
         }
 
+        @DistributedLock("export")
+        public Mono<String> export() {
+            return Mono.just("exported");
+        }
+
         @DistributedLock(name = "nested", onOutage = OnOutage.RUN)
         public String failInside(List<String> runs) {
             runs.add("ran");
@@ -125,15 +130,17 @@ public class OnOutageTests {
                     () -> catalog.refreshLater().join(),
                     () -> catalog.refreshOnSubscription().block(),
                     catalog::price,
-                    catalog::report));
+                    catalog::report,
+                    () -> catalog.export().block()));
 
             calls.subList(0, 3)
                     .forEach(call -> assertThat(call).succeedsWithin(timeout).isEqualTo("refreshed"));
             assertThat(calls.get(3)).succeedsWithin(timeout).isEqualTo("LockBackendException");
-            assertThat(calls.get(4))
-                    .failsWithin(timeout)
-                    .withThrowableThat()
-                    .withCauseInstanceOf(LockBackendException.class);
+            calls.subList(4, 6)
+                    .forEach(call -> assertThat(call)
+                            .failsWithin(timeout)
+                            .withThrowableThat()
+                            .withCauseInstanceOf(LockBackendException.class));
             assertThat(bypassed).containsExactlyInAnyOrder("catalog:#{#id}", "future", "mono");
         });
     }

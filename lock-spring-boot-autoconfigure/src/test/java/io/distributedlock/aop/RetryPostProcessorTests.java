@@ -42,6 +42,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.aop.Advisor;
+import org.springframework.aop.support.DefaultBeanFactoryPointcutAdvisor;
+import org.springframework.aop.support.NameMatchMethodPointcut;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.annotation.Bean;
@@ -51,6 +54,7 @@ import org.springframework.expression.spel.standard.SpelExpressionParser;
 import org.springframework.retry.annotation.Backoff;
 import org.springframework.retry.annotation.EnableRetry;
 import org.springframework.retry.annotation.Retryable;
+import org.springframework.retry.interceptor.RetryOperationsInterceptor;
 
 /** Spring Retry and Resilience4j order their advice inside the lock, but it must still run outside the lock. */
 @Tag("integrations")
@@ -81,6 +85,11 @@ class RetryPostProcessorTests {
         }
 
         @DistributedLock("mail")
+        public void sendWithAdvisor() {
+            failTwice();
+        }
+
+        @DistributedLock("mail")
         @Retry(name = "mail")
         public void sendWithResilience4j() {
             failTwice();
@@ -102,6 +111,7 @@ class RetryPostProcessorTests {
         }
 
         @DistributedLock("mail")
+        @CircuitBreaker(name = "slow")
         @TimeLimiter(name = "mail")
         public CompletableFuture<String> send() {
             return reply;
@@ -251,5 +261,39 @@ class RetryPostProcessorTests {
                         assertThat(calls.getNumberOfSuccessfulCalls()).isEqualTo(1);
                     });
         });
+    }
+
+    @Test
+    void circuitBreakerStillCountsATimeout() {
+        run((mails, beans) -> {
+            SlowMails slow = beans.getBean(SlowMails.class);
+
+            assertThat(slow.send()).failsWithin(Duration.ofSeconds(30));
+
+            assertThat(beans.getBean(CircuitBreakerRegistry.class)
+                            .circuitBreaker("slow")
+                            .getMetrics()
+                            .getNumberOfFailedCalls())
+                    .isOne();
+            slow.reply().complete("sent");
+        });
+    }
+
+    /** As {@code <aop:advisor advice-ref="retry">} declares it. */
+    @Test
+    void retryAdviceThatIsReferencedByNameTakesTheLockAnew() {
+        DefaultBeanFactoryPointcutAdvisor advisor = new DefaultBeanFactoryPointcutAdvisor();
+        advisor.setAdviceBeanName("retry");
+        advisor.setPointcut(new NameMatchMethodPointcut().addMethodName("sendWithAdvisor"));
+        Locking.application(Mails.class)
+                .withBean("retry", RetryOperationsInterceptor.class)
+                .withBean(Advisor.class, () -> advisor)
+                .run(context -> {
+                    Mails mails = context.getBean(Mails.class);
+
+                    mails.sendWithAdvisor();
+
+                    assertThat(mails.tokens()).hasSize(3).doesNotHaveDuplicates();
+                });
     }
 }

@@ -18,6 +18,8 @@ import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
@@ -65,6 +67,9 @@ class SurroundingTransactionTests {
         public List<String> writeInItsOwn() {
             return held();
         }
+
+        @DistributedLock(name = "order", minHoldTime = "1h")
+        public void submit() {}
 
         @DistributedLock({"one", "two"})
         public List<String> writeUnderTwo() {
@@ -245,6 +250,22 @@ class SurroundingTransactionTests {
                         .as("a value from the cache is read under the lock as well")
                         .isThrownBy(orders::report);
             }
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyARollbackWaivesTheMinHoldTime(boolean rollsBack) {
+        run((context, orders) -> {
+            context.getBean(TransactionTemplate.class).executeWithoutResult(status -> {
+                orders.submit();
+                if (rollsBack) {
+                    status.setRollbackOnly();
+                }
+            });
+
+            assertThat(Locking.isFree("order", context.getBean(LockManager.class)))
+                    .isEqualTo(rollsBack);
         });
     }
 }
