@@ -9,6 +9,7 @@ import io.distributedlock.testserver.PostgresServerExtension;
 import io.distributedlock.testserver.RowsRead;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -94,5 +95,22 @@ class AgedFenceTests {
 
         assertThat(RowsRead.from(database.dataSource.getJdbcUrl(), "lock_fence", GROWTH + 2 * emptied + old) - emptied)
                 .isBetween((long) old, 3L * old);
+    }
+
+    @Test
+    void cleanupWorksIfTheSettingsAreRefused() {
+        try (FenceDatabase database = FenceDatabase.postgres(postgres)) {
+            JdbcFence fence = database.fence().build();
+            enter(fence, 0, 2);
+            database.insertMark("old", 1, Instant.EPOCH);
+            database.jdbc.execute("alter function set_config rename to hidden");
+            try {
+                clean(fence);
+            } finally {
+                database.jdbc.execute("alter function hidden rename to set_config");
+            }
+
+            assertThat(database.marks()).containsExactly(2L);
+        }
     }
 }

@@ -450,4 +450,13 @@ abstract class JdbcFenceContract {
         assertThat(database.jdbc.execute((StatementCallback<Integer>) Statement::getQueryTimeout))
                 .isZero();
     }
+
+    @Test
+    void cleanupDeletesOneBatchInEachTransaction() {
+        database.insertMark("first", 1, Instant.EPOCH.plus(Duration.ofDays(2)));
+        database.insertMark("second", 2, Instant.EPOCH.plus(Duration.ofDays(2)));
+
+        assertThat(fence.marks().deleteUntouchedSince(Instant.now(), 1)).isOne();
+        assertThat(database.marks()).hasSize(1);
+    }
 }

@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.distributedlock.Lease;
+import io.distributedlock.LockLostException;
 import io.distributedlock.LockManager;
 import io.distributedlock.LockRequest;
 import io.distributedlock.Locking;
+import io.distributedlock.annotation.DistributedLock;
+import io.distributedlock.annotation.Fencing;
+import io.distributedlock.annotation.Guarantee;
 import io.distributedlock.fencing.FencingToken;
 import io.distributedlock.fencing.StaleTokenException;
 import io.distributedlock.testserver.RedisServerExtension;
@@ -22,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -266,5 +271,35 @@ class RedisFenceTests {
 
     private static FencingToken token(long number, String holder) {
         return new FencingToken("lock", 0, number, holder);
+    }
+
+    static class Totals {
+        @DistributedLock(name = "order", guarantee = Guarantee.CORRECTNESS, fencing = Fencing.MANUAL)
+        public String update(Supplier<String> work) {
+            return work.get();
+        }
+    }
+
+    @Test
+    void entryCountsAsManualFencing() {
+        Locking.application(Totals.class).run(context -> {
+            LockManager locks = context.getBean(LockManager.class);
+
+            assertThat(context.getBean(Totals.class)
+                            .update(() -> fence.enter(resource, locks.current().orElseThrow())
+                                    .execute(SET, List.of(key), "one")))
+                    .isEqualTo("1 1");
+        });
+    }
+
+    @Test
+    void lostLeaseCannotEnter() {
+        Locking.application().run(context -> {
+            LockManager locks = context.getBean(LockManager.class);
+            Lease lease = Locking.anotherHolderOf("order", locks);
+            Locking.lose("order", locks);
+
+            assertThatThrownBy(() -> fence.enter(resource, lease)).isInstanceOf(LockLostException.class);
+        });
     }
 }

@@ -61,6 +61,11 @@ class FencedServiceTests {
             return token.lock() + " " + token.number();
         }
 
+        @PostMapping("/greeting")
+        public String greet(String name) {
+            return name;
+        }
+
         @PostMapping("/ledgers")
         @Transactional
         public List<String> bookAll(List<FencingToken> tokens) {
@@ -207,5 +212,11 @@ class FencedServiceTests {
             assertThatExceptionOfType(LockLostException.class)
                     .isThrownBy(() -> client.post().uri("/ledger").retrieve().toBodilessEntity());
         }
+    }
+
+    @Test
+    void otherParametersNeedNoToken() {
+        assertThat(client.post().uri("/greeting?name=ann").retrieve().body(String.class))
+                .isEqualTo("ann");
     }
 }

@@ -37,6 +37,11 @@ class ReactiveFencingTests {
                     : Mono.just(token.lock() + " " + token.number());
         }
 
+        @PostMapping("/greeting")
+        String greet(String name) {
+            return name;
+        }
+
         @PostMapping("/ledgers")
         Mono<String> bookAll(List<FencingToken> tokens) {
             return Mono.just(tokens.stream().map(FencingToken::lock).sorted().collect(Collectors.joining(", ")));
@@ -138,5 +143,14 @@ class ReactiveFencingTests {
                 }
             }
         }
+    }
+
+    @Test
+    void otherParametersNeedNoToken() {
+        client.post()
+                .uri("/greeting?name=ann")
+                .exchange()
+                .expectBody(String.class)
+                .isEqualTo("ann");
     }
 }
