@@ -12,16 +12,17 @@ import org.aspectj.lang.ProceedingJoinPoint;
 import org.aspectj.lang.annotation.Around;
 import org.aspectj.lang.annotation.Aspect;
 import org.aspectj.lang.reflect.MethodSignature;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.reactivestreams.Publisher;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.annotation.Order;
 import org.springframework.scheduling.annotation.Scheduled;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
@@ -41,12 +42,18 @@ class AdviceOnOtherThreadsTests extends SpringJobFixture {
                     .subscribeOn(Schedulers.boundedElastic())
                     .repeat(1)
                     .then();
-            return ((MethodSignature) job.getSignature()).getReturnType() == Mono.class ? both : both.block();
+            Class<?> type = ((MethodSignature) job.getSignature()).getReturnType();
+            if (type == void.class) {
+                return both.block();
+            }
+            return type == Flux.class ? both.flux() : both;
         }
 
         private static Mono<Void> proceed(ProceedingJoinPoint job) {
             try {
-                return job.proceed() instanceof Mono<?> stream ? stream.then() : Mono.empty();
+                return job.proceed() instanceof Publisher<?> stream
+                        ? Flux.from(stream).then()
+                        : Mono.empty();
             } catch (Throwable thrown) {
                 return Mono.error(thrown);
             }
@@ -58,6 +65,14 @@ class AdviceOnOtherThreadsTests extends SpringJobFixture {
         @ScheduledLock(name = "job", minHoldTime = "0s", takeOver = true)
         public Mono<Void> load() {
             return Mono.fromRunnable(() -> seen.all.add("run"));
+        }
+    }
+
+    static class Streaming {
+        @Scheduled(cron = NIGHTLY)
+        @ScheduledLock(name = "job", minHoldTime = "0s", takeOver = true)
+        public Flux<Void> load() {
+            return Flux.empty();
         }
     }
 
@@ -91,9 +106,10 @@ class AdviceOnOtherThreadsTests extends SpringJobFixture {
         });
     }
 
-    @Test
-    void runOfAStreamIsRecordedSoThatNoOtherInstanceRepeatsIt() {
-        application(Reactive.class, EachTenant.class).run(context -> {
+    @ParameterizedTest
+    @ValueSource(classes = {Reactive.class, Streaming.class})
+    void runOfAStreamIsRecordedSoThatNoOtherInstanceRepeatsIt(Class<?> job) {
+        application(job, EachTenant.class).run(context -> {
             fireAt(DUE, context);
 
             await().untilAsserted(() -> assertThat(status(context).lastRun())

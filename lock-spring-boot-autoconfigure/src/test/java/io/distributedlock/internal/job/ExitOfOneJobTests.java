@@ -73,6 +73,8 @@ class ExitOfOneJobTests {
         public CompletableFuture<Boolean> leaveNote(String name, long token, String text) {
             if (text.toUpperCase(Locale.ROOT).contains("DONE")) {
                 System.out.println("DONE " + name);
+            } else if (text.contains("Z 0 ")) {
+                System.out.println("NO ATTEMPT " + name);
             }
             return super.leaveNote(name, token, text);
         }
@@ -102,6 +104,8 @@ class ExitOfOneJobTests {
                     .until(() -> !process.isAlive() && !done(process).isEmpty());
 
             assertThat(done(process)).allMatch(line -> line.contains("exits"));
+            await().untilAsserted(() ->
+                    assertThat(process.lines()).contains("NO ATTEMPT blocks").doesNotContain("NO ATTEMPT streams"));
         }
     }
 

@@ -17,6 +17,7 @@ import io.distributedlock.spi.support.ForwardingLockBackend;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -211,5 +212,36 @@ class FailedRunsTests extends JobFixture {
                 }));
 
         Throughout.check(Duration.ofMillis(1_500), () -> assertThat(runs).hasSize(1));
+    }
+
+    @Test
+    void runThatClosesItsContextAndThrowsHasFailedIfItsLockOutlivesThat() {
+        assertThatIllegalStateException()
+                .isThrownBy(() -> one.runAt(DUE, () -> {
+                    one.jobs.endRunsThatCloseTheContext();
+                    one.isStopping = true;
+                    throw new IllegalStateException("the mail server is unavailable");
+                }));
+
+        assertThat(two.last().outcome()).isEqualTo(Outcome.FAILED);
+    }
+
+    @Test
+    void retryWaitsForTheLockSoThatItsCallerSeesTheOutcome() {
+        isRetry = true;
+        holdByADeadInstance();
+        CompletableFuture<Void> retry = CompletableFuture.runAsync(
+                () -> one.runAt(DUE, () -> {
+                    throw new IllegalStateException("failed again");
+                }),
+                task -> new Thread(task).start());
+        await().until(() -> !store.inspect(JOB).join().waiters().isEmpty());
+
+        endTheDeadLease();
+
+        assertThat(retry)
+                .failsWithin(Duration.ofSeconds(30))
+                .withThrowableThat()
+                .withMessageContaining("failed again");
     }
 }

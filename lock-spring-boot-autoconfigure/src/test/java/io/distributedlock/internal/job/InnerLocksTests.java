@@ -63,6 +63,21 @@ class InnerLocksTests extends JobFixture {
     }
 
     @Test
+    void claimThatIsLostDuringTheWaitIsSentAgain() {
+        die(DUE, dying -> {});
+        two.whileSleeping = () -> {
+            if (two.sleptNanos.get() == Duration.ofSeconds(1).toNanos()) {
+                two.engine.forceRelease(JOB);
+            }
+        };
+
+        standByAt(DUE, () -> runs.add("holds " + two.engine.held().size()));
+
+        awaitRuns("dying", "two", "holds 1");
+        assertThat(two.sleptNanos).hasValue(Duration.ofSeconds(1 + 6).toNanos());
+    }
+
+    @Test
     void nextDueTimeWaitsToo() {
         lock = lock.leaseTime(Duration.ofSeconds(60));
         die(DUE, dying -> holdInnerLockFor(Duration.ofSeconds(20)));

@@ -20,19 +20,21 @@ class JobOutageTests extends SpringJobFixture {
 
         @Scheduled(cron = "0 0 2 * * *", zone = "UTC")
         @DistributedLock(name = "warm-up", waitTime = "0", minHoldTime = "30s", onOutage = OnOutage.RUN)
-        public void warmUp() {
+        public String warmUp() {
             seen.all.add(DueTime.current().orElseThrow());
+            return "warm";
         }
     }
 
     @Test
     void jobWithRunRunsWithoutTheStore() {
-        OnOutageTests.withoutStore(application(Cache.class)).run(context -> {
-            scheduler.now = DUE;
-            ManualScheduler.fire(context);
+        OnOutageTests.withoutStore(application(Cache.class, JobResultTests.Reporting.class))
+                .run(context -> {
+                    scheduler.now = DUE;
+                    ManualScheduler.fire(context);
 
-            assertThat(seen.all).containsExactly(DUE);
-        });
+                    assertThat(seen.all).containsExactly(DUE, "warm");
+                });
     }
 
     static class Catalog extends Recording {

@@ -5,7 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.job.JobRecord.Outcome;
 import io.distributedlock.job.Missed;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which instance runs a job for which due time. */
 class JobRunsTests extends JobFixture {
@@ -128,5 +132,42 @@ class JobRunsTests extends JobFixture {
 
         assertThat(runs).containsExactly("one");
         assertThat(two.last().due()).isEqualTo(DUE);
+    }
+
+    /** The last run took from second 60 to 70, so each of these firings is too soon for another instance. */
+    @ParameterizedTest
+    @CsvSource({
+        // the last run was its own, due at second, has stood by, runs
+        "true, 65, false, true",
+        "true, 75, true, true",
+        "true, 65, true, false",
+        "false, 75, false, false"
+    })
+    void timerOfAFixedRateCatchesUpOnlyAfterItsOwnRun(boolean isOwn, int second, boolean hasStoodBy, boolean isRun)
+            throws Throwable {
+        schedule = "afterAMinute";
+        one.runAt(DUE);
+        Instance last = isOwn ? one : two;
+        last.runAt(DUE.plusSeconds(60), () -> last.now = DUE.plusSeconds(70));
+        one.now = DUE.plusSeconds(75);
+        PlainRunner task = one.task(() -> {});
+        Due due = new Due(DUE.plusSeconds(second), true, Duration.ZERO, null);
+
+        if (hasStoodBy) {
+            one.jobs.takeOver(task.job(), task, due, task.body(), one.engine.startCall(List.of(lock)));
+        } else {
+            one.jobs.run(task.job(), task, due, task.body());
+        }
+
+        assertThat(runs).hasSize(isRun ? 3 : 2);
+    }
+
+    @Test
+    void waitsOfAJobBlockInsteadOfSpinning() {
+        Thread sleeper = new Thread(() -> JobTimer.SYSTEM.sleep(Duration.ofMinutes(1)));
+        sleeper.start();
+
+        await().untilAsserted(() -> assertThat(sleeper.getState()).isEqualTo(Thread.State.TIMED_WAITING));
+        sleeper.interrupt();
     }
 }

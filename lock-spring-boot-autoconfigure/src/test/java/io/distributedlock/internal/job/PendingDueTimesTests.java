@@ -3,6 +3,7 @@ package io.distributedlock.internal.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.distributedlock.Lease;
+import io.distributedlock.job.JobRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -28,6 +29,29 @@ class PendingDueTimesTests extends JobFixture {
 
         assertThat(backlog.first().time()).isEqualTo(SECOND);
         assertThat(backlog.waitTime()).isEqualTo(Duration.ofSeconds(1));
+    }
+
+    @Test
+    void furtherFiringsKeepTheWaitTimeAndTheLatestHundredDueTimes() throws Exception {
+        PendingDueTimes backlog = backlogAfterARunOf(SECOND);
+
+        for (int i = 0; i < 100; i++) {
+            backlog.addAll(new PendingDueTimes(backlog.job(), List.of(Due.at(SECOND.plusSeconds(60L * i)))));
+        }
+
+        assertThat(backlog.waitTime()).isEqualTo(Duration.ofSeconds(4));
+        assertThat(backlog.first().time()).isEqualTo(SECOND);
+    }
+
+    @Test
+    void furtherFiringDoesNotRepeatARunThatOnlyLacksItsRecord() throws Exception {
+        PendingDueTimes backlog = backlogAfterARunOf(SECOND);
+        Due ended = Due.at(FIRST).withUnrecorded(new Due.End(JobRecord.Outcome.DONE, FIRST, FIRST));
+
+        backlog.addAll(new PendingDueTimes(backlog.job(), List.of(ended)));
+        backlog.addAll(new PendingDueTimes(backlog.job(), List.of(Due.at(FIRST))));
+
+        assertThat(backlog.first()).isEqualTo(ended);
     }
 
     private PendingDueTimes backlogAfterARunOf(Instant settled) throws NoSuchMethodException {

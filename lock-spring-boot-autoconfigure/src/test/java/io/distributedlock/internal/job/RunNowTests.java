@@ -22,8 +22,10 @@ import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
 import org.springframework.core.annotation.Order;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.config.CronTask;
@@ -239,5 +241,54 @@ class RunNowTests extends SpringJobFixture {
         application(Report.class)
                 .run(context -> assertThat(log)
                         .contains("runs it again if the store cannot provide the record of the last run"));
+    }
+
+    static class LaterAtARate extends Recording {
+        @Scheduled(fixedRateString = "1h", initialDelayString = "1h")
+        @ScheduledLock("job")
+        public void run() {
+            seen.all.add(DueTime.current().orElseThrow());
+        }
+    }
+
+    static class LaterWithADelay extends Recording {
+        @Scheduled(fixedDelayString = "1h", initialDelayString = "1h")
+        @ScheduledLock("job")
+        public void run() {
+            seen.all.add(DueTime.current().orElseThrow());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {LaterAtARate.class, LaterWithADelay.class})
+    void buttonDuringTheInitialDelayLeavesNoRecord(Class<?> job) {
+        application(job).run(context -> {
+            ManualScheduler.fire(context);
+
+            assertThat(seen.all).containsExactly(scheduler.now);
+            assertThat(status(context).lastRun()).isNull();
+        });
+    }
+
+    static class Recursive extends Recording {
+        @Autowired
+        ApplicationContext context;
+
+        @Scheduled(cron = "0 0 2 * * *")
+        @ScheduledLock(name = "job", takeOver = true)
+        public void run() {
+            seen.all.add("page");
+            if (seen.all.size() == 1) {
+                context.getBean(Recursive.class).run();
+                context.getBean(Recursive.class).run();
+            }
+        }
+    }
+
+    @Test
+    void callsOfAJobToItselfAreDirectCalls() {
+        application(Recursive.class).run(context -> fireAt(DUE, context));
+
+        assertThat(seen.all).hasSize(3);
     }
 }

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
+import io.distributedlock.LockInfo;
 import io.distributedlock.LockLostException;
+import io.distributedlock.annotation.OnLoss;
 import io.distributedlock.annotation.ScheduledLock;
 import io.distributedlock.engine.LockEngine;
 import io.distributedlock.job.JobRecord.Outcome;
@@ -155,12 +157,13 @@ class SelfClosingJobTests extends SpringJobFixture {
             instance(Closes.class)
                     .withBean("applicationEventMulticaster", SimpleApplicationEventMulticaster.class, () -> events)
                     .run(application -> {
-                        events.setTaskExecutor(new SimpleAsyncTaskExecutor());
+                        events.setTaskExecutor(tooLate -> {});
                         fireAt(DUE, application);
                     });
         }
 
         assertThat(seen.all).containsExactly("closed");
+        assertThat(outcome(Closes.class)).contains(Outcome.DONE);
     }
 
     @Test
@@ -183,5 +186,33 @@ class SelfClosingJobTests extends SpringJobFixture {
                         assertThatExceptionOfType(LockLostException.class).isThrownBy(() -> fireAt(DUE, application)));
 
         assertThat(outcome(IsInterrupted.class)).isEmpty();
+        LockInfo.Note start = store.note(RunStart.nameOf("job", IsInterrupted.class.getName() + ".run()"), 0)
+                .join()
+                .orElseThrow();
+        assertThat(RunStart.parse(start.text()).attempts()).isZero();
+    }
+
+    static class EndlessStream extends Recording {
+        @Scheduled(cron = "0 0 * * * *")
+        @ScheduledLock(name = "job", takeOver = true, minHoldTime = "0", onLoss = OnLoss.INTERRUPT)
+        public Mono<Void> run() {
+            seen.all.add("started");
+            return Mono.never();
+        }
+    }
+
+    @Test
+    void streamThatAShutdownInterruptsIsResumedByTheNextInstance() {
+        ApplicationContextRunner instance = instance(EndlessStream.class).withPropertyValues("lock.shutdown-timeout=0");
+        instance.run(application -> {
+            fireAt(DUE, application);
+            await().until(() -> !seen.all.isEmpty());
+        });
+        assertThat(outcome(EndlessStream.class)).isEmpty();
+
+        instance.run(application -> {
+            scheduler.runNext();
+            await().untilAsserted(() -> assertThat(seen.all).hasSize(2));
+        });
     }
 }

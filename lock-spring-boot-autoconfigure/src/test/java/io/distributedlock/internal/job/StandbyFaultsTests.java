@@ -2,6 +2,7 @@ package io.distributedlock.internal.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.LockInfo;
@@ -20,7 +21,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -49,6 +52,10 @@ class StandbyFaultsTests extends JobFixture {
 
         @Override
         public CompletableFuture<Boolean> leaveNote(String name, long token, String text) {
+            Exception failure = writeFailure;
+            if (failure != null) {
+                return CompletableFuture.failedFuture(failure);
+            }
             return rejectsNextWrite.remove(name)
                     ? CompletableFuture.completedFuture(false)
                     : super.leaveNote(name, token, text);
@@ -66,6 +73,7 @@ class StandbyFaultsTests extends JobFixture {
     private final Queue<Runnable> submitted = new ConcurrentLinkedQueue<>();
     private final Instance standby = new Instance("standby", new Connection(), submitted::add);
     private volatile boolean failsClaims;
+    private volatile @Nullable Exception writeFailure;
 
     @AfterEach
     void stopTheStandbyInstance() {
@@ -158,5 +166,42 @@ class StandbyFaultsTests extends JobFixture {
         assertThat(seenByTheNextRun.get(1).fencingToken())
                 .as("the next run counts as unfinished")
                 .isGreaterThan(end.fencingToken());
+    }
+
+    @Test
+    @Tag("timing") // waits for the backoff
+    void takeoverIsRetriedIfItsTaskCannotReadTheRecord() {
+        holdByADeadInstance();
+        standby.runAt(DUE);
+        endTheDeadLease();
+        awaitTask();
+
+        failsNextRead.add(startNote);
+        runTasksUntilRuns(1);
+
+        assertThat(failsNextRead).isEmpty();
+        assertThat(one.last().due()).isEqualTo(DUE);
+    }
+
+    @Test
+    void lockIsKeptForNineSecondsIfTheEndCannotBeRecorded() {
+        standby.jobs.close();
+        writeFailure = new IOException("the disk is full");
+
+        standby.runAt(DUE);
+
+        assertThat(standby.sleptNanos).hasValue(Duration.ofSeconds(9).toNanos());
+        assertThat(standby.engine.held()).isEmpty();
+    }
+
+    @Test
+    void onlyAJobWithTakeOverFailsIfTheStoreCannotWriteNotes() {
+        writeFailure = new UnsupportedOperationException("no notes");
+        takeOver = false;
+        standby.runAt(DUE);
+        assertThat(runs).containsExactly("standby");
+
+        takeOver = true;
+        assertThatThrownBy(() -> standby.runAt(DUE.plusSeconds(60))).isInstanceOf(UnsupportedOperationException.class);
     }
 }

@@ -32,9 +32,12 @@ class TaskCheckTests extends SpringJobFixture {
 
     @Test
     void disabledJobNeedsNoTask() {
-        application(Ignored.class)
+        application(Ignored.class, Unproxied.class)
                 .withPropertyValues("cron=-")
-                .run(application -> assertThat(application).hasNotFailed());
+                .run(application -> assertThat(application)
+                        .hasNotFailed()
+                        .getBean(Unproxied.class)
+                        .isNotNull());
     }
 
     /** Spring never proxies an aspect. */
@@ -42,7 +45,7 @@ class TaskCheckTests extends SpringJobFixture {
     @Aspect
     static class Unproxied {
 
-        @Scheduled(cron = "0 0 * * * *")
+        @Scheduled(cron = "${cron:0 0 * * * *}")
         @ScheduledLock("job")
         public void run() {}
     }
