@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -85,14 +84,6 @@ public abstract class DatabaseServerExtension extends ServerExtension {
             flavour = product + " named by " + variable;
         });
         return named.isPresent();
-    }
-
-    final boolean isContainer(
-            String image, int port, Map<String, String> environment, String urlOfAddress, List<String> reasons) {
-        Optional<ContainerEngine.Server> container = ContainerEngine.start(image, port, environment, reasons);
-        container.ifPresent(
-                started -> found(started.container(), urlOfAddress, started.address(), "container of " + image));
-        return container.isPresent();
     }
 
     final boolean isProcess(Optional<? extends DatabaseBinary> binary, String urlOfAddress, List<String> reasons)

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>{@link #any()} uses the first that is available: the server named by the environment variable
- * {@value #URL_VARIABLE}, a container, {@code mongod} on the PATH. With none, the tests are skipped with a printed
+ * {@value #URL_VARIABLE}, {@code mongod} on the PATH. With none, the tests are skipped with a printed
  * reason, or fail if the environment has {@code CI=true}. Tests that kill or configure servers need a dedicated
  * {@linkplain #replicaSet replica set}, which may have a single member.
  */
@@ -28,8 +28,6 @@ public final class MongoDbServerExtension extends ServerExtension {
     /** Names a server that is already running, for example {@code mongodb://127.0.0.1:27017}. */
     public static final String URL_VARIABLE = "LOCK_TEST_MONGODB_URL";
 
-    private static final String IMAGE = "mongo:8";
-    private static final int PORT_IN_CONTAINER = 27017;
     private static final Pattern VERSION = Pattern.compile("db version v(\\S+)");
 
     /** A replica set size that stands for a sharded cluster. */
@@ -41,7 +39,6 @@ public final class MongoDbServerExtension extends ServerExtension {
     private List<MongoDbProcess> members = List.of();
     private @Nullable String url;
     private @Nullable String flavour;
-    private @Nullable AutoCloseable container;
 
     private MongoDbServerExtension(boolean mayBeShared, int size, String... options) {
         this.mayBeShared = mayBeShared;
@@ -161,7 +158,7 @@ public final class MongoDbServerExtension extends ServerExtension {
     @Override
     public void open() throws IOException {
         List<String> reasons = new ArrayList<>();
-        if (!(mayBeShared && (isNamed(reasons) || isContainer(reasons)))) {
+        if (!(mayBeShared && isNamed(reasons))) {
             start(onPath(reasons).orElseThrow(() -> Unavailable.because("MongoDB", reasons)));
         }
     }
@@ -170,15 +167,6 @@ public final class MongoDbServerExtension extends ServerExtension {
         NamedServer.in(URL_VARIABLE, reasons).ifPresent(named -> {
             url = named;
             flavour = "MongoDB named by " + URL_VARIABLE;
-        });
-        return url != null;
-    }
-
-    private boolean isContainer(List<String> reasons) {
-        ContainerEngine.start(IMAGE, PORT_IN_CONTAINER, reasons).ifPresent(started -> {
-            container = started.container();
-            url = "mongodb://" + started.address();
-            flavour = "container of " + IMAGE + " at " + url;
         });
         return url != null;
     }
@@ -223,9 +211,5 @@ public final class MongoDbServerExtension extends ServerExtension {
             member.close();
         }
         members = List.of();
-        if (container != null) {
-            container.close();
-            container = null;
-        }
     }
 }

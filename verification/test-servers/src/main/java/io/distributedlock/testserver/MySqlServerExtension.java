@@ -2,7 +2,6 @@ package io.distributedlock.testserver;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 
 /**
  * A real MySQL for the tests of a class:
@@ -12,8 +11,8 @@ import java.util.Map;
  * static final MySqlServerExtension mySql = MySqlServerExtension.any();
  * }</pre>
  *
- * <p>It uses the first that is available: the database named by the environment variable {@value #URL_VARIABLE}, a
- * container, {@code mysqld} on the PATH, if that is not a MariaDB. With none, the tests are skipped with a printed
+ * <p>It uses the first that is available: the database named by the environment variable {@value #URL_VARIABLE},
+ * {@code mysqld} on the PATH, if that is not a MariaDB. With none, the tests are skipped with a printed
  * reason, and fail when the environment has {@code CI=true}.
  */
 public final class MySqlServerExtension extends DatabaseServerExtension {
@@ -21,10 +20,6 @@ public final class MySqlServerExtension extends DatabaseServerExtension {
     /** Names a database that is already running: {@code jdbc:mysql://127.0.0.1/test?user=test&password=test}. */
     public static final String URL_VARIABLE = "LOCK_TEST_MYSQL_URL";
 
-    private static final String IMAGE = "mysql:8.4";
-    private static final int PORT_IN_CONTAINER = 3306;
-    private static final Map<String, String> ENVIRONMENT =
-            Map.of("MYSQL_ALLOW_EMPTY_PASSWORD", "1", "MYSQL_DATABASE", "test");
     private static final String URL = "jdbc:mysql://%s/test?user=root";
 
     private final boolean own;
@@ -54,9 +49,6 @@ public final class MySqlServerExtension extends DatabaseServerExtension {
 
     @Override
     boolean isFound(List<String> reasons) throws IOException {
-        return (!own
-                        && (isNamed(URL_VARIABLE, reasons)
-                                || isContainer(IMAGE, PORT_IN_CONTAINER, ENVIRONMENT, URL, reasons)))
-                || isProcess(MySqlBinary.onPath(reasons), URL, reasons);
+        return (!own && isNamed(URL_VARIABLE, reasons)) || isProcess(MySqlBinary.onPath(reasons), URL, reasons);
     }
 }

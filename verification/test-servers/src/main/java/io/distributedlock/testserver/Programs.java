@@ -15,8 +15,8 @@ final class Programs {
     private Programs() {}
 
     /**
-     * Whether {@code LOCK_TEST_HIDE_SERVERS=true} simulates a machine with only a JDK: no installed programs,
-     * containers or named servers.
+     * Whether {@code LOCK_TEST_HIDE_SERVERS=true} simulates a machine with only a JDK: no installed programs
+     * or named servers.
      */
     static boolean areHidden() {
         return Boolean.parseBoolean(System.getenv("LOCK_TEST_HIDE_SERVERS"));

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>{@link #any()} uses the first that is available: the server named by the environment variable
- * {@value #URL_VARIABLE}, a container, {@code redis-server} on the PATH, the binary of embedded-redis. With none, the
+ * {@value #URL_VARIABLE}, {@code redis-server} on the PATH, the binary of embedded-redis. With none, the
  * tests are skipped with a printed reason, and fail when the environment has {@code CI=true}. Tests that stop, kill or
  * restart the server need a dedicated one: {@link #own()}.
  */
@@ -25,9 +25,6 @@ public final class RedisServerExtension extends ServerExtension {
 
     /** Names a server that is already running, for example {@code redis://127.0.0.1:6379/1}. */
     public static final String URL_VARIABLE = "LOCK_TEST_REDIS_URL";
-
-    private static final String IMAGE = "redis:8-alpine";
-    private static final int PORT_IN_CONTAINER = 6379;
 
     private final boolean mayBeShared;
     private final boolean mayBeOnPath;
@@ -37,7 +34,6 @@ public final class RedisServerExtension extends ServerExtension {
     private @Nullable String uri;
     private @Nullable String flavour;
     private @Nullable RedisServerProcess process;
-    private @Nullable AutoCloseable container;
 
     private RedisServerExtension(boolean mayBeShared, boolean mayBeOnPath, boolean mayBeEmbedded) {
         this.mayBeShared = mayBeShared;
@@ -157,7 +153,7 @@ public final class RedisServerExtension extends ServerExtension {
     @Override
     public void open() throws IOException {
         List<String> reasons = new ArrayList<>();
-        if (!(mayBeShared && (isNamed(reasons) || isContainer(reasons))) && !isProcess(reasons)) {
+        if (!(mayBeShared && isNamed(reasons)) && !isProcess(reasons)) {
             throw Unavailable.because("Redis", reasons);
         }
     }
@@ -170,25 +166,12 @@ public final class RedisServerExtension extends ServerExtension {
             process.close();
             process = null;
         }
-        if (container != null) {
-            container.close();
-            container = null;
-        }
     }
 
     private boolean isNamed(List<String> reasons) {
         NamedServer.in(URL_VARIABLE, reasons).ifPresent(named -> {
             uri = named;
             flavour = "Redis named by " + URL_VARIABLE;
-        });
-        return uri != null;
-    }
-
-    private boolean isContainer(List<String> reasons) {
-        ContainerEngine.start(IMAGE, PORT_IN_CONTAINER, reasons).ifPresent(started -> {
-            container = started.container();
-            uri = "redis://" + started.address();
-            flavour = "container of " + IMAGE + " at " + started.address();
         });
         return uri != null;
     }

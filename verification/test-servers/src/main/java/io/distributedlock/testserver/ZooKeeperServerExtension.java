@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>{@link #any()} uses the first that is available: the servers named by the environment variable
- * {@value #CONNECT_VARIABLE}, a container, a server in this JVM by curator-test. With none, the tests are skipped with
+ * {@value #CONNECT_VARIABLE}, a server in this JVM by curator-test. With none, the tests are skipped with
  * a printed reason, and fail when the environment has {@code CI=true}. Tests that stop or restart the server need a
  * dedicated one: {@link #own()}.
  */
@@ -28,14 +28,10 @@ public final class ZooKeeperServerExtension extends ServerExtension {
     static final Map<String, Object> CONFIGURATION =
             Map.of("tickTime", "200", "minSessionTimeout", "400", "maxSessionTimeout", "60000");
 
-    private static final String IMAGE = "zookeeper:3.9";
-    private static final int PORT_IN_CONTAINER = 2181;
-
     private final boolean mayBeShared;
     private @Nullable String connectString;
     private @Nullable String flavour;
     private @Nullable ZooKeeperCluster server;
-    private @Nullable AutoCloseable container;
 
     private ZooKeeperServerExtension(boolean mayBeShared) {
         this.mayBeShared = mayBeShared;
@@ -110,7 +106,7 @@ public final class ZooKeeperServerExtension extends ServerExtension {
     @Override
     public void open() throws Exception {
         List<String> reasons = new ArrayList<>();
-        if (!(mayBeShared && (isNamed(reasons) || isContainer(reasons))) && !isInThisJvm(reasons)) {
+        if (!(mayBeShared && isNamed(reasons)) && !isInThisJvm(reasons)) {
             throw Unavailable.because("ZooKeeper", reasons);
         }
     }
@@ -123,25 +119,12 @@ public final class ZooKeeperServerExtension extends ServerExtension {
             server.close();
             server = null;
         }
-        if (container != null) {
-            container.close();
-            container = null;
-        }
     }
 
     private boolean isNamed(List<String> reasons) {
         NamedServer.in(CONNECT_VARIABLE, reasons).ifPresent(named -> {
             connectString = named;
             flavour = "ZooKeeper named by " + CONNECT_VARIABLE;
-        });
-        return connectString != null;
-    }
-
-    private boolean isContainer(List<String> reasons) {
-        ContainerEngine.start(IMAGE, PORT_IN_CONTAINER, reasons).ifPresent(started -> {
-            container = started.container();
-            connectString = started.address();
-            flavour = "container of " + IMAGE + " at " + connectString;
         });
         return connectString != null;
     }

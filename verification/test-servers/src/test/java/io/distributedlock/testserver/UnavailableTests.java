@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class UnavailableTests {
 
-    private static final List<String> REASONS = List.of("no redis-server on PATH", "no container engine replies");
+    private static final List<String> REASONS = List.of("no redis-server on PATH", "no embedded binary");
 
     @Test
     void aMissingServerSkipsTheTestsAndNamesWhatWasTried() {
@@ -16,7 +16,7 @@ class UnavailableTests {
                 .satisfies(skipped ->
                         assertThat(skipped.getClass().getSimpleName()).isEqualTo("TestAbortedException"))
                 .hasMessageContaining("No Redis")
-                .hasMessageContaining("no redis-server on PATH; no container engine replies");
+                .hasMessageContaining("no redis-server on PATH; no embedded binary");
     }
 
     @Test
