@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -128,7 +129,7 @@ public final class ChildJvm implements AutoCloseable {
         List<String> command = new ArrayList<>(launcher);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(options);
-        command.addAll(List.of("-cp", classPath, main.getName()));
+        command.addAll(List.of("-Dfile.encoding=UTF-8", "-cp", inFile(classPath), main.getName()));
         command.addAll(List.of(arguments));
         return new ChildJvm(
                 new ProcessBuilder(command).redirectErrorStream(true).start());
@@ -238,6 +239,17 @@ public final class ChildJvm implements AutoCloseable {
         } finally {
             unread.add(END);
         }
+    }
+
+    /** Returns an argument file, because Windows limits a command to 32,767 characters. */
+    private static String inFile(String classPath) throws IOException {
+        Path file = Files.createTempFile("class-path", ".txt");
+        file.toFile().deleteOnExit();
+        Files.writeString(
+                file,
+                '"' + classPath.replace(File.separatorChar, '/') + '"',
+                Charset.forName(System.getProperty("native.encoding")));
+        return "@" + file;
     }
 
     /** Surefire may put the class path into the manifest of one jar; its property has the real one. */

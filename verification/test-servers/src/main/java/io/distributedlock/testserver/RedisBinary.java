@@ -34,7 +34,13 @@ record RedisBinary(Path file, String from) {
     static Optional<RedisBinary> embedded(List<String> reasons) {
         try {
             File file = ExecutableProvider.newJarResourceProvider().get();
-            return Optional.of(new RedisBinary(file.toPath(), "embedded"));
+            RedisBinary binary = new RedisBinary(file.toPath(), "embedded");
+            // The binary for Windows is Redis 5, and the others need OpenSSL 3.
+            String version = ServerProcess.whenExecutable("the embedded Redis", binary::version);
+            if (version.startsWith("Redis server v=6.2")) {
+                return Optional.of(binary);
+            }
+            reasons.add("the embedded Redis is too old, or does not run here: " + version);
         } catch (NoClassDefFoundError e) {
             reasons.add("embedded-redis is not on the class path");
         } catch (IOException | RuntimeException e) {

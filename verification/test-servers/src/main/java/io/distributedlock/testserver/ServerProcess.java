@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -52,19 +53,23 @@ abstract class ServerProcess {
         }
     }
 
+    final void launch() {
+        keepLogIfDied();
+        isEndExpected = false;
+        process = whenExecutable(name, () -> logging(program()).start());
+    }
+
     /**
      * Launching a freshly unpacked binary can fail with "text file busy": a process that another test forked meanwhile
      * inherited the open file, and keeps it until it execs.
      */
-    final void launch() {
-        keepLogIfDied();
-        isEndExpected = false;
-        process = await("start of " + name)
+    static <T> T whenExecutable(String name, Callable<T> launch) {
+        return await("start of " + name)
                 .pollInSameThread()
                 .pollDelay(Duration.ZERO)
                 .ignoreExceptionsMatching(
                         error -> String.valueOf(error.getMessage()).contains("error=26"))
-                .until(() -> logging(program()).start(), Objects::nonNull);
+                .until(launch, Objects::nonNull);
     }
 
     final ProcessBuilder logging(ProcessBuilder program) {

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
@@ -52,7 +53,7 @@ public enum Signal {
                 awaitPause(process);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw Unavailable.because("kill", List.of("signals cannot be sent: " + e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("Interrupted while sending a signal", e);
