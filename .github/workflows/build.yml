@@ -45,6 +45,8 @@ jobs:
             25
             17
           cache: maven
+      # The action caches the repository under HOME, but in a container Java would use root's home.
+      - run: echo "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" >> "$GITHUB_ENV"
       # For MongoDB, MySQL, Valkey, and the latest Redis and PostgreSQL, and MkDocs.
       - uses: mamba-org/setup-micromamba@v2
         with:
@@ -52,7 +54,7 @@ jobs:
       - run: .ci/run ${{ inputs.all && '--all' || '' }} ${{ matrix.lane }}
       - name: Keep the test reports
         if: ${{ !cancelled() }}
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: test-reports-${{ matrix.lane }}
           path: |
@@ -69,7 +71,7 @@ jobs:
     timeout-minutes: 10
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           pattern: test-reports-*
           path: reports

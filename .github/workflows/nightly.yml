@@ -32,6 +32,27 @@ jobs:
       - run: >
           ./mvnw -B -ntp test -P-build-server -am -pl '${{ matrix.module }}' '-Dtest=${{ matrix.test }}'
           "-Dsimulation.first=$((100000000 + GITHUB_RUN_NUMBER * 20000))" -Dsimulation.seeds=20000
+  other-systems:
+    name: ${{ matrix.system }}
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [windows-latest, macos-latest]
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      # The README's command. With CI=true, a test without its server would fail instead of being skipped.
+      - shell: pwsh
+        run: |
+          $env:CI = $null
+          $env:LOCK_TEST_HIDE_SERVERS = 'true'
+          ./mvnw -B -ntp verify
   pauses:
     runs-on: ubuntu-latest
     timeout-minutes: 60
