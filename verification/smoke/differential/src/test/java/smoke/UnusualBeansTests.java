@@ -59,9 +59,11 @@ class UnusualBeansTests {
         assumeTrue(folder != null, "Name the released version's jars: -Dlock.released=\"$(.ci/released-jars)\"");
         String releasedJars = Stream.of(classPath("starter").split(File.pathSeparator))
                 .map(Path::of)
-                .map(jar -> jar.toString().contains("distributedlock") ? released(folder, jar) : jar)
+                .map(jar -> jar.getFileName().toString().startsWith("lock-") ? released(folder, jar) : jar)
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
+
+        assertThat(releasedJars).contains(Path.of(folder, "lock-core-").toString());
 
         Properties released = journal("released", releasedJars, UnusualBeans.class, OwnEngines.class);
 
