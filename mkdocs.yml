@@ -26,7 +26,6 @@ exclude_docs: |
   !/site/extra.css
 not_in_nav: |
   /adr/0*.md
-  /builds-from-source.md
 validation:
   omitted_files: warn
   absolute_links: warn
@@ -87,6 +86,7 @@ nav:
       - reference/digests.md
       - reference/stores.md
       - versions.md
+      - upgrading.md
       - glossary.md
   - Background:
       - Comparison: comparison.md

@@ -20,7 +20,7 @@ CONSTANTS
   Moves,        \* maximum number of migrations to a server with another clock (Redis Cluster)
   (* Variants. Unless noted, the first value of each is implemented; the others are rejected designs or are    *)
   (* needed for Redis Cluster.                                                                                 *)
-  Accept,       \* "bounded": a notified grant is accepted unless it has expired (earlier versions, except in a Cluster)
+  Accept,       \* "bounded": a notified grant is accepted unless it has expired (allowed for a peer, except in a Cluster)
                 \* "arrival": its lease is counted from the notification's arrival
                 \* "reply": a notification only triggers a retry, after any request in flight (implemented)
                 \* "missed": like "reply", but a notification is ignored while a request is in flight

@@ -44,7 +44,7 @@ def on_files(files, config):
 
 def on_page_markdown(markdown, page, config, files):
     """Points links to files that are not part of the site to the repository."""
-    if re.match(r"adr/\d|builds-from-source", page.file.src_uri):
+    if re.match(r"adr/\d", page.file.src_uri):
         page.meta["search"] = {"exclude": True}  # they would crowd out the pages for users
     elif page.parent and page.parent.title == "Locking":
         page.meta["search"] = {"boost": 2}  # they explain the terms that other pages only use
