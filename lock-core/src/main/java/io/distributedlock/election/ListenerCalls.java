@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /** Calls the listener for one role: sequentially, on the election's threads, and never inside a monitor. */
 final class ListenerCalls {
 
-    private static final Logger log = LoggerFactory.getLogger("io.distributedlock");
+    private static final Logger log = LoggerFactory.getLogger(ListenerCalls.class);
 
     /** How long the lock is kept for a listener after the leadership has ended. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ConcurrentReentry {
 
-    private static final Logger log = LoggerFactory.getLogger("io.distributedlock");
+    private static final Logger log = LoggerFactory.getLogger(ConcurrentReentry.class);
 
     /** Bounded, because callers may generate names. */
     private static final int MAX_NAMES = 200;

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /** Logs at DEBUG which locks are waited for, acquired, rejected and released. */
 final class LockLog implements LockListener {
 
-    private static final Logger log = LoggerFactory.getLogger("io.distributedlock");
+    private static final Logger log = LoggerFactory.getLogger(LockLog.class);
 
     private final LockBackend backend;
 

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 final class StuckHolders {
 
-    private static final Logger log = LoggerFactory.getLogger("io.distributedlock");
+    private static final Logger log = LoggerFactory.getLogger(StuckHolders.class);
 
     /** One minute with the default lease time. */
     private static final int LEASE_TIMES = 4;

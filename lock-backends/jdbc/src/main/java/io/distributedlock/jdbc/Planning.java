@@ -15,7 +15,7 @@ enum Planning {
     PREFIXED,
     /** The driver's simple query mode, which keeps only statements without parameters in one transaction. */
     SIMPLE_QUERIES,
-    /** The settings are refused or have no effect. Plans are not cached, so they at least fit the table's present size. */
+    /** The settings are refused or have no effect. Uncached plans at least fit the table's present size. */
     UNCACHED;
 
     /** The driver sends this and the next statement as one transaction, with which the settings end. */

@@ -11,7 +11,7 @@ sealed interface HandOffMessage {
 
     /**
      * The claim has the lock, with a provisional lease that its next poll extends. The message's other fields are for
-     * earlier versions, which start to work under that lease.
+     * peers that start to work under that lease.
      */
     record Granted(String holder, long token) implements HandOffMessage {}
 

@@ -56,7 +56,7 @@ final class Numbering {
         });
     }
 
-    /** Deletes overflowed claims first: they never get the lock, and earlier versions keep them while they retry. */
+    /** Deletes overflowed claims first: they never get the lock, and a peer may keep them while it retries. */
     private CompletableFuture<Reply> replace(String lock, ClaimQueue drained) {
         return requests.deleteAll(drained.overflowed()).thenCompose(deleted -> notes.restartNumbering(lock));
     }

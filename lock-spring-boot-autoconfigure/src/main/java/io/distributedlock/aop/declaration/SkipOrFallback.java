@@ -22,7 +22,7 @@ import org.slf4j.event.Level;
 final class SkipOrFallback {
 
     /** The logger that the engine also uses for events of individual locks. */
-    private static final Logger log = LoggerFactory.getLogger("io.distributedlock");
+    private static final Logger log = LoggerFactory.getLogger(SkipOrFallback.class);
 
     private static final Map<Class<?>, Object> EMPTY = Map.of(
             Optional.class, Optional.empty(),

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 /** The due times of a job for which this instance stands by, oldest first. One thread owns it at a time. */
 final class PendingDueTimes {
 
-    private static final Logger log = LoggerFactory.getLogger("io.distributedlock");
+    private static final Logger log = LoggerFactory.getLogger(PendingDueTimes.class);
 
     /** Beyond this many due times, the oldest is dropped. */
     private static final int MAX_SIZE = 100;

@@ -5,7 +5,7 @@ import java.time.Instant;
 
 /**
  * The last run that started, stored as {@code due attempts schedule previousSchedule}. Further fields are ignored. It
- * has a separate note, because earlier versions cannot parse additions to {@link JobNote}.
+ * has a separate note, because the format of {@link JobNote} allows no further fields.
  *
  * @param due the run's due time
  * @param attempts runs started since the last one that ended, except those interrupted by a shutdown

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SharedLockWarning {
 
-    private static final Logger log = LoggerFactory.getLogger("io.distributedlock");
+    private static final Logger log = LoggerFactory.getLogger(SharedLockWarning.class);
 
     private record Lock(String manager, String name) {}
 

@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 /** Decides from the record of a job's last run whether a firing is skipped. */
 final class SkipPolicy {
 
-    private static final Logger log = LoggerFactory.getLogger("io.distributedlock");
+    private static final Logger log = LoggerFactory.getLogger(SkipPolicy.class);
 
     private SkipPolicy() {}
 

@@ -38,6 +38,9 @@
  * {@code takeOver}. A takeover goes through the proxy again, so that the same advice applies. Its {@code Firing}, which
  * is a thread-local on both paths, then carries the claim that already holds the lock.
  *
+ * <p>A run enters its lock twice. {@code JobRuns} holds it around the records, and the {@code JobBody} reenters it
+ * through the interceptor, which handles a loss, the transaction and the fence as for any locked call.
+ *
  * <h2>Threads</h2>
  *
  * <p>The method always starts on the job's own scheduler. {@code Standby} occupies no thread while it waits. Its

@@ -26,7 +26,7 @@ final class GuessedKeys {
             new Guess(
                     "redis\\.(sentinel|cluster)",
                     "Set spring.data.redis.sentinel.* or spring.data.redis.cluster.*, or put the servers into"
-                            + " lock.redis.url: see docs/operations/redis.md, Connection"),
+                            + " lock.redis.url: see 'Connection' on the manual's page 'Redis'"),
             new Guess(
                     "redis\\.quorum\\.(" + LOGIN + "|ssl|tls)",
                     "Put it into each of lock.redis.quorum.urls, as in 'redis://user:password@host:6379', or"
@@ -42,7 +42,7 @@ final class GuessedKeys {
             new Guess(
                     "zookeeper\\.(" + LOGIN + "|digest|sasl|acl|ssl|tls)",
                     "Configure it on a CuratorFramework bean, which locks use unless lock.zookeeper.connect-string is"
-                            + " set: see docs/operations/zookeeper.md, TLS and authentication"),
+                            + " set: see 'TLS and authentication' on the manual's page 'ZooKeeper'"),
             new Guess(
                     "zookeeper\\.(" + ADDRESS + ")",
                     "Put it into lock.zookeeper.connect-string, as in 'zk1:2181,zk2:2181'"),

@@ -24,7 +24,7 @@ import org.springframework.util.ReflectionUtils;
  */
 public final class CallbackCheck implements BeanPostProcessor, Ordered {
 
-    private static final Logger log = LoggerFactory.getLogger("io.distributedlock");
+    private static final Logger log = LoggerFactory.getLogger(CallbackCheck.class);
     private static final String FIX =
             "Lock a method of another bean and call it from there, or use LockManager.withLock()";
 

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 final class QuorumWarmUp {
 
-    private static final Logger log = LoggerFactory.getLogger("io.distributedlock");
+    private static final Logger log = LoggerFactory.getLogger(QuorumWarmUp.class);
 
     private final QuorumNodes nodes;
     private final Alarms alarms;

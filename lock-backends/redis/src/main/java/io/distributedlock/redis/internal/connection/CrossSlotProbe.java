@@ -33,7 +33,7 @@ final class CrossSlotProbe {
         REFUSED
     }
 
-    private static final Logger log = LoggerFactory.getLogger("io.distributedlock");
+    private static final Logger log = LoggerFactory.getLogger(CrossSlotProbe.class);
 
     /** The keys that the last script does not find expire, well after the timeout of any reply. */
     private static final String WRITE = "return redis.call('set', KEYS[1], '', 'px', 30000)";

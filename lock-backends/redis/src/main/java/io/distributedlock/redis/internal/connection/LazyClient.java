@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /** A dedicated client that is created on first use and shut down by {@link #close}. */
 public final class LazyClient<C extends AbstractRedisClient> implements Supplier<C>, AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger("io.distributedlock");
+    private static final Logger log = LoggerFactory.getLogger(LazyClient.class);
 
     private final Supplier<C> factory;
     private @Nullable C client;

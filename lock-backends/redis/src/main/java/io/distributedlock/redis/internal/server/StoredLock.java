@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>The field has the kind of the {@link Place}, then {@link HolderInfo#encoded()} in three words, then anything that
- * later versions add. The spaces keep it readable for earlier versions. Their formats are still read, and are
+ * later versions add. The spaces keep it readable during a rolling deployment. All stored formats are read, and are
  * recognized by the number of words:
  *
  * <ul>

@@ -8,7 +8,7 @@ local MAX_LEAD = 1024
 
 -- Reserves up to `wanted` tokens from `first`, and returns their number. That is at least one: a grant takes longer
 -- than a microsecond, so the clock catches up.
--- Earlier versions do not read slotToken: they continue at the clock, or above nameToken. nameToken is therefore
+-- Formats 1 and 2 have no slotToken: they continue at the clock, or above nameToken. nameToken is therefore
 -- written only for a token that has reached the clock, and expires a second after the clock has passed it.
 local function storeRange(first, wanted, now)
   local count = math.max(1, math.min(wanted, now + MAX_LEAD - first))
