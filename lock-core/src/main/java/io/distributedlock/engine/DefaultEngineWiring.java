@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The settings that an application adds to an engine after it was built. */
-final class Wiring extends EngineWiring {
+final class DefaultEngineWiring extends EngineWiring {
 
     private final Predicate<Lease> ownHook;
     private final List<LockListener> ownListeners;
@@ -29,7 +29,7 @@ final class Wiring extends EngineWiring {
     private final AtomicBoolean connected = new AtomicBoolean();
     private volatile Predicate<Lease> addedHook = lease -> false;
 
-    Wiring(
+    DefaultEngineWiring(
             LockEngineBuilder settings,
             Listeners listeners,
             HeldLeases leases,

@@ -17,13 +17,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the engine's exceptions. Each message names the lock, what failed and the fix. */
-final class Failures {
+final class LockExceptions {
 
     private final String backend;
     private final Function<Throwable, String> reasons;
 
     /** @param reasons explains why the store failed, and what to do about it */
-    Failures(String backend, Function<Throwable, String> reasons) {
+    LockExceptions(String backend, Function<Throwable, String> reasons) {
         this.backend = backend;
         this.reasons = reasons;
     }

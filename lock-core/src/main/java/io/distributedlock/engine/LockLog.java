@@ -36,7 +36,7 @@ final class LockLog implements LockListener {
     @Override
     public void waiting(LockRequest request, @Nullable LockInfo lock) {
         Duration wait = Objects.requireNonNull(request.waitTime());
-        String reason = lock == null ? "holder not known yet" : Failures.heldBy(lock);
+        String reason = lock == null ? "holder not known yet" : LockExceptions.heldBy(lock);
         log.debug("Waiting up to {} for lock '{}': {}", Durations.format(wait), request.name(), reason);
     }
 
@@ -82,6 +82,6 @@ final class LockLog implements LockListener {
     private void withHolder(String name, Consumer<String> line) {
         var unused = CompletableFuture.completedFuture(name)
                 .thenCompose(backend::inspect)
-                .whenComplete((lock, failure) -> line.accept(Failures.heldBy(failure == null ? lock : null)));
+                .whenComplete((lock, failure) -> line.accept(LockExceptions.heldBy(failure == null ? lock : null)));
     }
 }

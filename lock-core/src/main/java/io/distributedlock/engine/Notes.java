@@ -41,7 +41,7 @@ final class Notes {
 
     void leave(LeaseHandle handle, String text) {
         if (handle.mode() != LockMode.EXCLUSIVE) {
-            throw Failures.sharedNote(handle.name());
+            throw LockExceptions.sharedNote(handle.name());
         }
         NoteTransactions around = transactions;
         if (around == null || !around.mustWait(handle)) {

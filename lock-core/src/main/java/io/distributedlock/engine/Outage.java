@@ -24,7 +24,7 @@ final class Outage {
 
     private final long since;
     private final Set<Waiter> waiting = new LinkedHashSet<>();
-    private volatile @Nullable Probe failed;
+    private volatile @Nullable OutageProbe failed;
     private volatile boolean ended;
     private volatile long renewed;
     private volatile long confirmed;
@@ -44,7 +44,7 @@ final class Outage {
         return now - renewed > VALIDITY.toNanos();
     }
 
-    void confirm(Probe probe, long now) {
+    void confirm(OutageProbe probe, long now) {
         renew(now);
         if (failed == null) {
             confirmed = now;
@@ -75,14 +75,14 @@ final class Outage {
 
     /** Whether the store is down, as opposed to rejecting requests. */
     boolean isUnavailable() {
-        Probe probe = failed;
+        OutageProbe probe = failed;
         return probe != null && !probe.isRejected();
     }
 
     /** {@code null} if the store did not reply. */
     @Nullable
     Throwable cause() {
-        Probe probe = failed;
+        OutageProbe probe = failed;
         return probe == null ? null : probe.failure();
     }
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * do, so that they cannot occupy all threads of the application; jobs, elections and callers that hold a lock are
  * exempt from that limit.
  */
-record OutageLimit(int limit, Outages outages, LocalQueues queues, Failures failures, EngineClock clock) {
+record OutageLimit(int limit, Outages outages, LocalQueues queues, LockExceptions failures, EngineClock clock) {
 
     /** Fails a caller that has not entered a queue yet, if it may not wait. */
     boolean refuses(Waiter waiter) {

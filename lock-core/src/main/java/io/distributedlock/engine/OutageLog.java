@@ -6,7 +6,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Logs an outage in a few lines: when the first call fails, its counts every 30 s, and its end. */
-record OutageLog(LockBackend backend, Outages outages, Failures failures, EngineClock clock) {
+record OutageLog(LockBackend backend, Outages outages, LockExceptions failures, EngineClock clock) {
 
     private static final Logger log = LoggerFactory.getLogger(OutageLog.class);
 

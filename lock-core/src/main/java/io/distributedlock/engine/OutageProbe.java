@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Asks the store whether it grants locks: claims on dedicated locks, sent until the reply timeout. That timeout is
  * counted in ticks of the timer, so it does not elapse while this JVM gets no CPU time.
  */
-final class Probe {
+final class OutageProbe {
 
     static final Duration TICK = Duration.ofMillis(250);
 
@@ -45,7 +45,7 @@ final class Probe {
      * @param locks returns the lock for the claim with this number
      * @param isRepeated whether an earlier probe has failed
      */
-    Probe(
+    OutageProbe(
             LockBackend backend,
             IntFunction<String> locks,
             Environment environment,

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out whether the store is down (ADR 0041). A failed or silent call is only a suspicion, which starts
- * {@link Probe}s.
+ * {@link OutageProbe}s.
  */
 final class Outages {
 
@@ -27,7 +27,7 @@ final class Outages {
     private static final int MAX_NAMES_TRIED = 10_000;
 
     private final Map<String, Outage> byShard = new ConcurrentHashMap<>();
-    private final Set<Probe> running = ConcurrentHashMap.newKeySet();
+    private final Set<OutageProbe> running = ConcurrentHashMap.newKeySet();
     private final LockBackend backend;
     private final StartupCheck startup;
     private final OutageLog log;
@@ -40,7 +40,7 @@ final class Outages {
     Outages(
             LockBackend backend,
             StartupCheck startup,
-            Failures failures,
+            LockExceptions failures,
             Alarms alarms,
             EngineClock clock,
             Runnable onTick) {
@@ -124,7 +124,7 @@ final class Outages {
         running.forEach(this::withdraw);
     }
 
-    private void withdraw(Probe probe) {
+    private void withdraw(OutageProbe probe) {
         if (running.remove(probe)) {
             probe.end();
         }
@@ -132,7 +132,7 @@ final class Outages {
 
     private void probe(String name, String shard, Outage outage) {
         if (!outage.hasEnded()) {
-            Probe probe = new Probe(
+            OutageProbe probe = new OutageProbe(
                     backend,
                     claim -> lockIn(shard, name, claim),
                     clock.environment(),
@@ -154,7 +154,7 @@ final class Outages {
     }
 
     /** @param last the time of the previous tick */
-    private void tick(Probe probe, String name, String shard, Outage outage, ClockReading last) {
+    private void tick(OutageProbe probe, String name, String shard, Outage outage, ClockReading last) {
         ClockReading now = clock.now();
         if (startup.isStopped() || startup.isRunning() || !running.contains(probe)) {
             withdraw(probe);
@@ -166,9 +166,9 @@ final class Outages {
             outage.renew(now.nanos());
         }
         boolean provesNothing = outage.hasEnded()
-                || now.nanosSince(last) > Probe.TICK.plus(PAUSE).toNanos();
+                || now.nanosSince(last) > OutageProbe.TICK.plus(PAUSE).toNanos();
         if (!provesNothing && probe.tick()) {
-            after(Probe.TICK, () -> tick(probe, name, shard, outage, now));
+            after(OutageProbe.TICK, () -> tick(probe, name, shard, outage, now));
         } else {
             withdraw(probe);
             if (!provesNothing) {

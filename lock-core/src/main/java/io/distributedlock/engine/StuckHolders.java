@@ -104,7 +104,7 @@ final class StuckHolders {
                     "Calls time out behind lock '{}', whose holder may be stuck: it has been {}, for at least {}. Check that thread, or"
                             + " /actuator/locks/{name} on its instance. Set a maxHoldTime to end such holds",
                     lock.name(),
-                    Failures.heldBy(oldest),
+                    LockExceptions.heldBy(oldest),
                     Durations.approximately(held));
         }
     }

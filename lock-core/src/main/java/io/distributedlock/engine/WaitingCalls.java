@@ -44,7 +44,7 @@ final class WaitingCalls {
         while (true) {
             int before = waiting.get();
             if (before >= limit) {
-                throw Failures.tooManyWaiting(name, limit);
+                throw LockExceptions.tooManyWaiting(name, limit);
             }
             // At most half of the remaining capacity, so that a call with many locks cannot starve the others.
             int admitted = Math.max(1, Math.min(locks, (limit - before) / 2));
@@ -52,7 +52,7 @@ final class WaitingCalls {
                 if (before >= limit - reserve
                         && fromReserve.merge(name, 1, Integer::sum) > Math.min(MAX_SHARE, reserve / 2)) {
                     leave(name, admitted);
-                    throw Failures.tooManyWaitingForOneLock(name, limit);
+                    throw LockExceptions.tooManyWaitingForOneLock(name, limit);
                 }
                 return admitted;
             }

@@ -8,9 +8,9 @@ import java.net.ConnectException;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 
-class FailuresTests {
+class LockExceptionsTests {
 
-    private final Failures failures = new Failures("Redis at redis://locks:6379", Causes::reasons);
+    private final LockExceptions failures = new LockExceptions("Redis at redis://locks:6379", Causes::reasons);
 
     @Test
     void messageEndsWithTheRootCause() {

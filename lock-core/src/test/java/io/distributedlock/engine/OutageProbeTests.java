@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * A store that replies has no outage, and a call with {@code onOutage = RUN} that begins in a known one does not wait.
  */
-class ProbeTests extends EngineFixture {
+class OutageProbeTests extends EngineFixture {
 
     private static final CallOptions RUN = CallOptions.ORDINARY.skippingOutage(true);
 
@@ -176,7 +176,7 @@ class ProbeTests extends EngineFixture {
 
         assertThat(run(order)).isCompleted();
         time.pass(ofSeconds(6));
-        assertThat(hot).noneMatch(ProbeTests::isOutage);
+        assertThat(hot).noneMatch(OutageProbeTests::isOutage);
         assertThat(probes()).isBetween(1L, 26L);
         assertThat(log.lines()).isEmpty();
     }
@@ -200,7 +200,7 @@ class ProbeTests extends EngineFixture {
 
         assertThat(List.of(
                         run(order), run(order.waitTime(ZERO)), run(order.shared()), run(order.waitTime(ofMinutes(1)))))
-                .allMatch(ProbeTests::isOutage);
+                .allMatch(OutageProbeTests::isOutage);
         CompletableFuture<LeaseGroup> group = RUN.applyTo(() ->
                 engine.startCall(List.of(order, LockRequest.of("stock:7"))).granted());
         assertThat(isOutage(group)).isTrue();
@@ -219,7 +219,7 @@ class ProbeTests extends EngineFixture {
         assertThat(calls).noneMatch(CompletableFuture::isDone);
         time.pass(ofMillis(100));
 
-        assertThat(calls).allMatch(ProbeTests::isOutage);
+        assertThat(calls).allMatch(OutageProbeTests::isOutage);
     }
 
     /** The store has become read-only. */
@@ -306,7 +306,7 @@ class ProbeTests extends EngineFixture {
         }
         time.pass(ofSeconds(3));
 
-        assertThat(calls).allMatch(ProbeTests::isOutage);
+        assertThat(calls).allMatch(OutageProbeTests::isOutage);
     }
 
     @Test

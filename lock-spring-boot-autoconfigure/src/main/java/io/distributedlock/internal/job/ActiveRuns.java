@@ -30,7 +30,7 @@ final class ActiveRuns {
      */
     Run begin(
             JobSpec job,
-            JobRunner runner,
+            LocalJob runner,
             JobBody body,
             Lease lease,
             @Nullable JobState before,
@@ -70,7 +70,7 @@ final class ActiveRuns {
 
         private final Thread thread = Thread.currentThread();
         private final JobSpec job;
-        private final JobRunner runner;
+        private final LocalJob runner;
         private final JobBody body;
         private final Lease lease;
         private final @Nullable JobState before;
@@ -82,7 +82,7 @@ final class ActiveRuns {
 
         private Run(
                 JobSpec job,
-                JobRunner runner,
+                LocalJob runner,
                 JobBody body,
                 Lease lease,
                 @Nullable JobState before,

@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** A job's task on this instance, with its scheduler. */
-interface JobRunner {
+interface LocalJob {
 
     /**
      * A run of this task.

@@ -70,7 +70,7 @@ final class PendingDueTimes {
      *
      * @throws RecordUnavailable if the store does not reply
      */
-    void removeSettled(JobRunner runner, Lease lease) {
+    void removeSettled(LocalJob runner, Lease lease) {
         JobState state = JobRecords.readEnd(job, lease, runner.now());
         Due oldest = first();
         times.removeIf(due -> SkipPolicy.skips(job, runner, state, due, true, false));
@@ -87,7 +87,7 @@ final class PendingDueTimes {
      * @return {@code false} if there is no such run
      * @throws RecordUnavailable if the current records cannot be read
      */
-    boolean recordEndedRun(JobRunner runner, Lease lease, JobTimer timer) {
+    boolean recordEndedRun(LocalJob runner, Lease lease, JobTimer timer) {
         for (Due due : times) {
             Due.End end = due.unrecorded();
             if (end != null) {

@@ -19,7 +19,7 @@ final class SkipPolicy {
      *
      * @param hasWaited whether the firing found the lock held
      */
-    static boolean skips(JobSpec job, JobRunner runner, JobState state, Due due, boolean hasWaited, boolean isRetry) {
+    static boolean skips(JobSpec job, LocalJob runner, JobState state, Due due, boolean hasWaited, boolean isRetry) {
         JobRecord last = state.last();
         if (last == null || !isSettled(job.schedule(), last, due.time(), runner.now(), isRetry)) {
             return false;
@@ -41,7 +41,7 @@ final class SkipPolicy {
     }
 
     /** Whether a firing of a job without takeOver is to be skipped, although it has the lock. Logs why. */
-    static boolean skipsWithoutTakeOver(JobSpec job, JobRunner runner, JobState state, Due due, JobBody body) {
+    static boolean skipsWithoutTakeOver(JobSpec job, LocalJob runner, JobState state, Due due, JobBody body) {
         if (body.isFurtherCall() && isOwn(state, runner)) {
             return false;
         }
@@ -65,8 +65,8 @@ final class SkipPolicy {
     }
 
     /** Whether the last run that ended was one of this task. */
-    private static boolean isOwn(JobState state, JobRunner runner) {
-        JobRunner.OwnRun own = runner.lastRun().get();
+    private static boolean isOwn(JobState state, LocalJob runner) {
+        LocalJob.OwnRun own = runner.lastRun().get();
         return own != null && own.token() == state.lastToken();
     }
 

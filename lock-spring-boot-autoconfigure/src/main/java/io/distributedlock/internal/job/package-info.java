@@ -16,7 +16,7 @@
  *   <li><b>Firing.</b> {@code Timetable} finds the {@code Due} time, and {@code Firing} carries it through the proxy.
  *       {@code SkippedCallWarning} reports a firing that does only a part of its work.
  *   <li><b>Running.</b> {@code JobRuns} gets what to run as a {@code JobSpec} (name, schedule, lock), a
- *       {@code JobRunner} (this instance's task and scheduler) and a {@code JobBody} (the method). {@code SkipPolicy}
+ *       {@code LocalJob} (this instance's task and scheduler) and a {@code JobBody} (the method). {@code SkipPolicy}
  *       decides whether the run is still pending. {@code ActiveRuns} and {@code JobShutdown} handle a shutdown.
  *   <li><b>Records.</b> {@code JobRecords} reads two notes into a {@code JobState}: {@code RunStart} for the last run
  *       that started, and {@code JobNote} for the last that ended. {@code DueTimes} computes the missed ranges.

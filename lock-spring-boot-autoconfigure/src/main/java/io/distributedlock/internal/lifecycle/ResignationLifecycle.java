@@ -4,12 +4,12 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 
 /** Ends the leaderships before Spring waits for its executors, because their tasks may be waiting for that end. */
-public final class LeadershipLifecycle implements SmartLifecycle {
+public final class ResignationLifecycle implements SmartLifecycle {
 
     private final LeaderElectionLifecycle election;
     private volatile boolean running;
 
-    public LeadershipLifecycle(LeaderElectionLifecycle election) {
+    public ResignationLifecycle(LeaderElectionLifecycle election) {
         this.election = election;
     }
 
