@@ -99,7 +99,8 @@ final class LockExceptions {
             String name, Duration duration, int limit, @Nullable Throwable cause, boolean isOutage) {
         return new LockBackendException(
                 name,
-                "Could not acquire lock '%s' in %s: it has been failing for %s, and %d calls are already waiting for it (lock.limits.max-waiting-calls-in-outage): %s"
+                ("Could not acquire lock '%s' in %s: it has been failing for %s,"
+                                + " and %d calls are already waiting for it (lock.limits.max-waiting-calls-in-outage): %s")
                         .formatted(name, backend, Durations.approximately(duration), limit, reason(cause)),
                 cause,
                 isOutage);
@@ -108,7 +109,8 @@ final class LockExceptions {
     LockDeadlockException deadlock(String name, String cycle) {
         return new LockDeadlockException(
                 name,
-                "Could not acquire lock '%s' because of a deadlock: %s. Acquire the locks in the same order everywhere, or together with acquireAll()"
+                ("Could not acquire lock '%s' because of a deadlock: %s."
+                                + " Acquire the locks in the same order everywhere, or together with acquireAll()")
                         .formatted(name, cycle));
     }
 
@@ -120,7 +122,9 @@ final class LockExceptions {
     static LockBackendException tooManyWaiting(String name, int limit) {
         return new LockBackendException(
                 name,
-                "Could not acquire lock '%s': this instance has reached its limit of %d waiting calls. Check that the store replies, start fewer calls at a time, or raise lock.limits.max-waiting-calls (LockEngineBuilder.maxWaitingCalls)"
+                ("Could not acquire lock '%s': this instance has reached its limit of %d waiting calls."
+                                + " Check that the store replies, start fewer calls at a time,"
+                                + " or raise lock.limits.max-waiting-calls (LockEngineBuilder.maxWaitingCalls)")
                         .formatted(name, limit),
                 null);
     }
@@ -128,21 +132,27 @@ final class LockExceptions {
     static LockBackendException tooManyWaitingForOneLock(String name, int limit) {
         return new LockBackendException(
                 name,
-                "Could not acquire lock '%s': this instance is close to its limit of %d waiting calls, and the rest is reserved for other locks. Start fewer calls for this lock at a time, or raise lock.limits.max-waiting-calls (LockEngineBuilder.maxWaitingCalls)"
+                ("Could not acquire lock '%s': this instance is close to its limit of %d waiting calls,"
+                                + " and the rest is reserved for other locks. Start fewer calls for this lock at a time,"
+                                + " or raise lock.limits.max-waiting-calls (LockEngineBuilder.maxWaitingCalls)")
                         .formatted(name, limit),
                 null);
     }
 
     static IllegalArgumentException tooManyNames(String name, int count, int limit) {
         return new IllegalArgumentException(
-                "One call may acquire at most %d locks, but this one requests %d, among them '%s'. Use one lock that covers them, split the work, or raise lock.limits.max-names-per-call (LockEngineBuilder.maxNamesPerCall)"
+                ("One call may acquire at most %d locks, but this one requests %d, among them '%s'."
+                                + " Use one lock that covers them, split the work,"
+                                + " or raise lock.limits.max-names-per-call (LockEngineBuilder.maxNamesPerCall)")
                         .formatted(limit, count, name));
     }
 
     LockBackendException groupTooSlow(String name, int acquired, int count, Duration waitTime) {
         return new LockBackendException(
                 name,
-                "Could not acquire lock '%s': %s granted only %d of the call's %d locks within the waitTime of %s plus the reply timeout of %s. Raise the waitTime, or request fewer locks in one call"
+                ("Could not acquire lock '%s': %s granted only %d of the call's"
+                                + " %d locks within the waitTime of %s plus the reply timeout of %s."
+                                + " Raise the waitTime, or request fewer locks in one call")
                         .formatted(
                                 name,
                                 backend,
@@ -160,7 +170,9 @@ final class LockExceptions {
     LockLostException lost(ActiveLease.Loss loss) {
         return new LockLostException(
                 loss.name(),
-                "Lock '%s' (fencing token %d) was lost while its holder was working (%s); another holder may have worked at the same time, but writes to resources that check the token are safe%s"
+                ("Lock '%s' (fencing token %d) was lost while its holder was working (%s);"
+                                + " another holder may have worked at the same time,"
+                                + " but writes to resources that check the token are safe%s")
                         .formatted(loss.name(), loss.token(), loss.reason(), lastRenewal(loss)),
                 loss.token(),
                 loss.reason(),
@@ -170,7 +182,8 @@ final class LockExceptions {
     LockBackendException lostBeforeDelivery(ActiveLease.Loss loss, Duration waitTime) {
         return new LockBackendException(
                 loss.name(),
-                "Could not acquire lock '%s': it was granted, but lost (%s) before the work could start, and the waitTime of %s has elapsed. Retry the call, or raise the waitTime%s"
+                ("Could not acquire lock '%s': it was granted, but lost (%s) before the work could"
+                                + " start, and the waitTime of %s has elapsed. Retry the call, or raise the waitTime%s")
                         .formatted(loss.name(), loss.reason(), Durations.format(waitTime), lastRenewal(loss)),
                 loss.renewalError());
     }
@@ -186,7 +199,8 @@ final class LockExceptions {
 
     static IllegalStateException wouldWaitForItself(String name) {
         return new IllegalStateException(
-                "Cannot upgrade lock '%s' from shared to exclusive: this call would wait for itself. Acquire the exclusive lock first, or close the shared lease"
+                ("Cannot upgrade lock '%s' from shared to exclusive: this call would wait for itself."
+                                + " Acquire the exclusive lock first, or close the shared lease")
                         .formatted(name));
     }
 
@@ -207,19 +221,21 @@ final class LockExceptions {
         int bytes = text.getBytes(UTF_8).length;
         if (bytes > Lease.MAX_NOTE_BYTES) {
             throw new IllegalArgumentException(
-                    "A note of lock '%s' must not be longer than %d bytes of UTF-8, but has %d; store the data elsewhere, and leave its key as the note"
+                    ("A note of lock '%s' must not be longer than %d bytes of UTF-8, but has %d;"
+                                    + " store the data elsewhere, and leave its key as the note")
                             .formatted(name, Lease.MAX_NOTE_BYTES, bytes));
         }
         if (!UTF_8.newEncoder().canEncode(text)) {
             throw new IllegalArgumentException(
-                    "A note of lock '%s' must be valid Unicode, but has an unpaired surrogate; encode binary data, for example as Base64"
+                    ("A note of lock '%s' must be valid Unicode, but has an unpaired surrogate;"
+                                    + " encode binary data, for example as Base64")
                             .formatted(name));
         }
     }
 
     static IllegalStateException sharedNote(String name) {
-        return new IllegalStateException(
-                "Cannot leave a note on shared lock '%s': its holders would overwrite each other's notes; acquire the lock exclusively"
-                        .formatted(name));
+        return new IllegalStateException(("Cannot leave a note on shared lock '%s':"
+                        + " its holders would overwrite each other's notes; acquire the lock exclusively")
+                .formatted(name));
     }
 }

@@ -80,7 +80,8 @@ final class EtcdHealthCheck {
     }
 
     private static String finding(String version) {
-        return "etcd %s can release the locks of live instances when its leader changes; update it to 3.4.31, 3.5.13 or later"
+        return ("etcd %s can release the locks of live instances when its leader changes;"
+                        + " update it to 3.4.31, 3.5.13 or later")
                 .formatted(version);
     }
 }

@@ -105,7 +105,8 @@ final class PlainTable extends LockTable {
     OptionalLong write(String prefix, Write write) throws SQLException {
         if (write.queue().length() > sql.maxRecord()) {
             throw new SQLException(
-                    "The record of the lock has %d characters, but table '%s' holds %d. Use fewer permits, readers or instances for one lock"
+                    ("The record of the lock has %d characters, but table '%s' holds %d."
+                                    + " Use fewer permits, readers or instances for one lock")
                             .formatted(write.queue().length(), name(), sql.maxRecord()),
                     "22001");
         }

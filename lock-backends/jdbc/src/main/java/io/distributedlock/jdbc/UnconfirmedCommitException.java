@@ -17,9 +17,12 @@ final class UnconfirmedCommitException extends SQLException {
     UnconfirmedCommitException(@Nullable SQLException cause, boolean mayAwaitStandby) {
         super(
                 mayAwaitStandby
-                        ? "The database did not confirm a commit. If it uses synchronous replication, its standby may be unavailable:"
-                                + " restore the standby, or remove it from the replication settings (synchronous_standby_names in PostgreSQL)"
-                        : "The database did not reply to a write in time. Check its load, and whether a firewall or proxy drops connections",
+                        ? "The database did not confirm a commit."
+                                + " If it uses synchronous replication, its standby may be unavailable:"
+                                + " restore the standby, or remove it from the replication"
+                                + " settings (synchronous_standby_names in PostgreSQL)"
+                        : "The database did not reply to a write in time."
+                                + " Check its load, and whether a firewall or proxy drops connections",
                 STATE,
                 cause);
     }

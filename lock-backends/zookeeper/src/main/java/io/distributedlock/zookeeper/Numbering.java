@@ -76,7 +76,8 @@ final class Numbering {
     static IOException exhausted(String name, String lock) {
         return new IOException(
                 ("Lock '%s' was claimed 2^31 times, and ZooKeeper has no more sequence numbers for it; they restart"
-                                + " when '%s' has no children but its note: let its holders release it, or force its release")
+                                + " when '%s' has no children but its note:"
+                                + " let its holders release it, or force its release")
                         .formatted(name, lock));
     }
 }

@@ -21,7 +21,8 @@ final class MisplacedLockWarning {
         if (AnnotatedElementUtils.hasAnnotation(locked, Bean.class)) {
             log.warn(
                     "The lock on the @Bean method {} covers only the creation of the bean. What the bean does later runs"
-                            + " without it, and an instance that does not get it may fail to start. Move the annotation to a"
+                            + " without it, and an instance that does not get"
+                            + " it may fail to start. Move the annotation to a"
                             + " public method of the bean's class, or of a bean that it calls",
                     InvalidLockException.describe(locked));
         }

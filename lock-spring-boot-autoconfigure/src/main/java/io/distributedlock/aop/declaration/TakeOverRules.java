@@ -29,7 +29,8 @@ final class TakeOverRules {
             throw new InvalidLockException(
                     method,
                     "takeOver = true would record a run as done that @SchedulerLock has skipped",
-                    "Deploy @ScheduledLock without takeOver to all instances first. Then remove @SchedulerLock and set takeOver");
+                    "Deploy @ScheduledLock without takeOver to all instances first."
+                            + " Then remove @SchedulerLock and set takeOver");
         }
         if (locks != 1) {
             throw new InvalidLockException(

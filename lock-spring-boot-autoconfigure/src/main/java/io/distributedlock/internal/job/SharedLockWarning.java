@@ -52,7 +52,8 @@ final class SharedLockWarning {
                 .findFirst()
                 .ifPresent(other -> log.warn(
                         "The jobs {} and {} have the same lock '{}', so a run of one can be skipped while the other holds"
-                                + " it. Give each its own name. If they must not overlap, use @ScheduledLock(takeOver = true) on"
+                                + " it. Give each its own name."
+                                + " If they must not overlap, use @ScheduledLock(takeOver = true) on"
                                 + " both: the second then waits",
                         other.name,
                         job.name,

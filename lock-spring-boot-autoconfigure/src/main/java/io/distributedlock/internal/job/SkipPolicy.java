@@ -56,7 +56,8 @@ final class SkipPolicy {
         RunStart open = state.open();
         if (open != null && open.due().equals(due.time()) && !isRetry) {
             log.warn(
-                    "Skipped {}, due {}: its run has started, but no end is recorded. Set takeOver = true to repeat such runs",
+                    "Skipped {}, due {}: its run has started, but no end is recorded."
+                            + " Set takeOver = true to repeat such runs",
                     job.method(),
                     due.time());
             return true;

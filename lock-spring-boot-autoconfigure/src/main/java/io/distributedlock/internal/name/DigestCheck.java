@@ -77,7 +77,8 @@ final class DigestCheck {
         if (kinds.size() == method.getParameterCount() && kinds.contains(WebArgument.CONTEXT)) {
             log.warn(
                     "digest() skips the request, the response and the session, and {} has no other input, so all requests"
-                            + " of a user get the same lock. Bind what the method reads to a parameter, such as a @RequestBody",
+                            + " of a user get the same lock."
+                            + " Bind what the method reads to a parameter, such as a @RequestBody",
                     description);
         }
     }
@@ -115,9 +116,9 @@ final class DigestCheck {
         } else {
             String problem = problem(type);
             if (problem != null) {
-                throw new IllegalArgumentException(
-                        "digest() cannot use the parameter '%s': a %s %s; list the values that identify the request, like digest({#order.id, #amount})"
-                                .formatted(parameter, type.getName(), problem));
+                throw new IllegalArgumentException(("digest() cannot use the parameter '%s': a %s %s;"
+                                + " list the values that identify the request, like digest({#order.id, #amount})")
+                        .formatted(parameter, type.getName(), problem));
             }
         }
     }

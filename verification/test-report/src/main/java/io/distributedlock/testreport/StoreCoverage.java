@@ -46,13 +46,13 @@ enum StoreCoverage {
                 .map(entry -> entry.subject().replaceFirst(" at .*", ""))
                 .distinct()
                 .collect(Collectors.joining(", "));
-        return Optional.of(
-                "%s: ran on %s. Not tested: %s. To test that%s: ./mvnw verify \"-Pfaults,stores,topologies,timing\" -am -pl lock-backends/%s"
-                        .formatted(
-                                title,
-                                servers.isEmpty() ? withoutServer : servers,
-                                untested,
-                                programs.isEmpty() ? "" : ", with " + programs + " on the PATH",
-                                directory));
+        return Optional.of(("%s: ran on %s. Not tested: %s. To test that%s:"
+                        + " ./mvnw verify \"-Pfaults,stores,topologies,timing\" -am -pl lock-backends/%s")
+                .formatted(
+                        title,
+                        servers.isEmpty() ? withoutServer : servers,
+                        untested,
+                        programs.isEmpty() ? "" : ", with " + programs + " on the PATH",
+                        directory));
     }
 }

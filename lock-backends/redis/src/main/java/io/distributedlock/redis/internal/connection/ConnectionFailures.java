@@ -55,9 +55,8 @@ public final class ConnectionFailures {
         }
         String where = String.valueOf(error.getMessage()).replace("/<unresolved>", "") + ": ";
         if (isReasonLost(error)) { // its message names an internal class of Lettuce
-            return new RedisConnectionException(
-                    where
-                            + "the connection was closed during the handshake. Check the user and password, and whether the server has reached maxclients");
+            return new RedisConnectionException(where + "the connection was closed during the handshake. Check the user"
+                    + " and password, and whether the server has reached maxclients");
         }
         return new RedisConnectionException(where + reason.getMessage(), error);
     }

@@ -58,7 +58,8 @@ public final class LazyClient<C extends AbstractRedisClient> implements Supplier
                     .get(RedisTimeouts.SHUTDOWN_WAIT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             log.warn(
-                    "The Redis client for locks did not confirm its shutdown within {}; closing continues, and some of its daemon threads may remain",
+                    "The Redis client for locks did not confirm its shutdown within {};"
+                            + " closing continues, and some of its daemon threads may remain",
                     Durations.format(RedisTimeouts.SHUTDOWN_WAIT));
         } catch (ExecutionException e) {
             log.warn("The Redis client for locks failed to shut down", e.getCause());

@@ -162,9 +162,9 @@ public final class RedisHealthCheck {
         }
         List<String> unknown = unknown(config);
         if (!unknown.isEmpty()) {
-            findings.add(
-                    "these settings are unknown, because the server does not show them to this user: %s; allow CONFIG GET, or compare them with the manual's page 'Redis'"
-                            .formatted(String.join(", ", unknown)));
+            findings.add(("these settings are unknown, because the server does not show them to this user:"
+                            + " %s; allow CONFIG GET, or compare them with the manual's page 'Redis'")
+                    .formatted(String.join(", ", unknown)));
         }
         return findings;
     }

@@ -126,8 +126,9 @@ final class ReplicaAcks implements AutoCloseable {
                     new RedisException("%s does not have the grant of lock '%s': it may have replaced another server"
                             .formatted(description, grant.name())));
         } else if (findings.replicas < required) {
-            grant.confirmation.completeExceptionally(new RedisException(
-                    "%d replicas of %s had the grant of lock '%s' after %s, but min-replica-acks is %d: restore the replicas, or lower it"
+            grant.confirmation.completeExceptionally(
+                    new RedisException(("%d replicas of %s had the grant of lock '%s' after %s,"
+                                    + " but min-replica-acks is %d: restore the replicas, or lower it")
                             .formatted(
                                     findings.replicas,
                                     description,
