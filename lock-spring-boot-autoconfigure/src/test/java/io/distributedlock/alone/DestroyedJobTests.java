@@ -2,12 +2,14 @@ package io.distributedlock.alone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.ScheduledLock;
 import io.distributedlock.autoconfigure.InMemoryLockAutoConfiguration;
 import io.distributedlock.autoconfigure.LockAutoConfiguration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
@@ -37,13 +39,25 @@ class DestroyedJobTests {
         public final void cleanUp() {}
     }
 
+    static class UnlockedJobInACycle {
+        @Autowired
+        Mailer mailer;
+
+        @DistributedLock("report")
+        public void send() {}
+
+        @Scheduled(cron = "0 0 3 29 2 *")
+        public void cleanUp() {}
+    }
+
     static class Mailer {
         @Autowired
-        Report report;
+        @Qualifier("report")
+        Object report;
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {Report.class, ReportInACycle.class})
+    @ValueSource(classes = {Report.class, ReportInACycle.class, UnlockedJobInACycle.class})
     void jobsStopWithTheirBean(Class<?> type) {
         new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(
