@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +22,6 @@ import org.springframework.security.config.annotation.method.configuration.Enabl
  * accepts no exception.
  */
 @Isolated // blocks threads of Reactor's shared scheduler
-@Tag("integrations")
 public abstract class AlwaysLockedTable {
 
     private static final Logger log = LoggerFactory.getLogger(AlwaysLockedTable.class);

@@ -4,10 +4,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The table for the kinds of method that Java has. */
+@Tag("integrations")
 class AlwaysLockedTests extends AlwaysLockedTable {
 
     private static Map<Outer, Class<?>> beans;

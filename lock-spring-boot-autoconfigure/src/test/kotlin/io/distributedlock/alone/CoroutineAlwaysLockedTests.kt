@@ -3,6 +3,7 @@ package io.distributedlock.alone
 import io.github.resilience4j.retry.annotation.Retry
 import kotlinx.coroutines.flow.Flow
 import kotlinx.coroutines.reactor.awaitSingle
+import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
 import org.springframework.cache.annotation.Cacheable
 import org.springframework.security.access.prepost.PostAuthorize
@@ -13,6 +14,7 @@ import org.springframework.util.ClassUtils
 private const val SPRING_7 = "io.distributedlock.aop.RetryableCoroutines"
 
 /** The table for suspend functions and flows. Each bean is named after its [Outer] advice. */
+@Tag("integrations")
 class CoroutineAlwaysLockedTests : AlwaysLockedTable() {
 
     open class Plain {
