@@ -229,10 +229,13 @@ public final class ChildJvm implements AutoCloseable {
     private void read() {
         try (BufferedReader lines =
                 new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
-            lines.lines().forEach(line -> {
-                all.add(line);
-                unread.add(line);
-            });
+            // The JVM announces options from the environment, such as JAVA_TOOL_OPTIONS.
+            lines.lines()
+                    .dropWhile(line -> line.matches("(NOTE: )?Picked up \\w+: .*"))
+                    .forEach(line -> {
+                        all.add(line);
+                        unread.add(line);
+                    });
         } catch (IOException | UncheckedIOException e) {
             // Thrown when the process is killed. If uncaught, it would fail another test that is waiting.
             all.add("The output ended with " + e);
