@@ -21,7 +21,6 @@ import org.slf4j.event.Level;
 /** What the calls of one method do instead if they do not get their locks. */
 final class SkipOrFallback {
 
-    /** The logger that the engine also uses for events of individual locks. */
     private static final Logger log = LoggerFactory.getLogger(SkipOrFallback.class);
 
     private static final Map<Class<?>, Object> EMPTY = Map.of(
