@@ -9,6 +9,10 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 
 class ServersAreEndedTests {
 
+    /** Skips this class where no Redis runs. */
+    @RegisterExtension
+    static final RedisServerExtension required = RedisServerExtension.own();
+
     static String redisWasAt = "";
     static String zooKeeperWasAt = "";
 
