@@ -40,7 +40,9 @@ record RedisBinary(Path file, String from) {
             if (version.startsWith("Redis server v=6.2")) {
                 return Optional.of(binary);
             }
-            reasons.add("the embedded Redis is too old, or does not run here: " + version);
+            // Without the temporary path, so that the summary lists equal reasons once.
+            reasons.add("the embedded Redis is too old, or does not run here: "
+                    + version.replace(file.getPath(), "redis-server"));
         } catch (NoClassDefFoundError e) {
             reasons.add("embedded-redis is not on the class path");
         } catch (IOException | RuntimeException e) {
