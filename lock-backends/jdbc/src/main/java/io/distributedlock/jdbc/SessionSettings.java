@@ -7,6 +7,8 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import org.postgresql.PGConnection;
+import org.postgresql.jdbc.PgConnection;
 
 /**
  * Changes the settings of a connection, and restores them before it is closed: it may return to a pool that the
@@ -102,6 +104,25 @@ final class SessionSettings {
                 throw e;
             }
             return false;
+        }
+    }
+
+    /**
+     * Suspends the PostgreSQL driver's {@code prepareThreshold=-1}. With it, the driver prepares every statement on the
+     * server, and may split a pair of statements into two transactions.
+     */
+    void disableForcedBinaryTransfer() throws SQLException {
+        if (PostgresSession.isDriverKnown(connection)
+                && connection.unwrap(PGConnection.class) instanceof PgConnection driver
+                && driver.getPrepareThreshold() < 0) {
+            int threshold = driver.getPrepareThreshold();
+            boolean wasForced = driver.getForceBinary();
+            driver.setPrepareThreshold(0);
+            driver.setForceBinary(false);
+            changes.push(() -> {
+                driver.setPrepareThreshold(threshold);
+                driver.setForceBinary(wasForced);
+            });
         }
     }
 

@@ -33,15 +33,16 @@ final class TableCleanup {
                     + " from %1$s where name > ? order by name";
 
     /**
-     * Each array is built once, and the planner assumes that it is short. It would prefer a scan for a long list, and
-     * with outdated statistics it would run the subquery of a join again for each row.
+     * Finds the rows by their range, which the planner rates like the lookup of one lock. It would prefer a scan for a
+     * list of names, so {@code coalesce} keeps the lists from the index. The array is built once, whereas the subquery
+     * of a join may run again for each row.
      */
     private static final String POSTGRES_DELETE_ALL = """
         delete from %1$s
-        where version = any (?::bigint[]) and name = any (array(
+        where name between ? and ? and version = any (?::bigint[]) and coalesce(name = any (array(
             select name from %1$s
-            where version = any (?::bigint[]) and name = any (array(select unnest(?::text[])))
-            for update skip locked))\
+            where name between ? and ? and version = any (?::bigint[]) and coalesce(name = any (?::text[]), false)
+            for update skip locked)), false)\
         """;
 
     private final LockTable table;
@@ -80,7 +81,11 @@ final class TableCleanup {
     }
 
     private ResultSet find(long unusedMicros, String after) throws SQLException {
-        String sql = FIND + table.dialect().first(BATCH);
+        // PostgreSQL would sort a table that it takes to be smaller than the limit. A subquery hides the limit's value.
+        String sql = FIND
+                + (table.planning() == Planning.UNCACHED
+                        ? " limit (select %d)".formatted(BATCH)
+                        : table.dialect().first(BATCH));
         if (table.planning() != Planning.SIMPLE_QUERIES) {
             PreparedStatement find = table.prepare(sql);
             find.setLong(1, unusedMicros);
@@ -106,21 +111,26 @@ final class TableCleanup {
         }
     }
 
+    /** @param versions by name, in the order of the table */
     private void deleteInPostgres(Map<String, Long> versions) throws SQLException {
         Array listed =
                 table.connection().createArrayOf("bigint", versions.values().toArray());
-        Array names = table.connection().createArrayOf("text", versions.keySet().toArray());
+        String[] names = versions.keySet().toArray(String[]::new);
+        String first = names[0];
+        String last = names[names.length - 1];
+        Object[] values = {
+            first, last, listed, first, last, listed, table.connection().createArrayOf("text", names)
+        };
         if (table.planning() == Planning.SIMPLE_QUERIES) {
             try (Statement delete = table.limited(table.connection().createStatement())) {
-                table.commit(
-                        delete, () -> delete.execute(withoutParameters(POSTGRES_DELETE_ALL, listed, listed, names)));
+                table.commit(delete, () -> delete.execute(withoutParameters(POSTGRES_DELETE_ALL, values)));
             }
             return;
         }
         PreparedStatement delete = table.prepare(POSTGRES_DELETE_ALL);
-        delete.setArray(1, listed);
-        delete.setArray(2, listed);
-        delete.setArray(3, names);
+        for (int i = 0; i < values.length; i++) {
+            delete.setObject(i + 1, values[i]);
+        }
         table.commit(delete);
     }
 

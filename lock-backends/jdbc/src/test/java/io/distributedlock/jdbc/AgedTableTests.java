@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.distributedlock.spi.LockGrant;
 import io.distributedlock.testserver.PgBouncer;
 import io.distributedlock.testserver.PostgresServerExtension;
+import io.distributedlock.testserver.RefusedSetting;
 import io.distributedlock.testserver.RowsRead;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -38,6 +37,10 @@ class AgedTableTests {
         database.createTable();
         database.execute("alter table %s set (autovacuum_enabled = off)".formatted(database.table()));
         return database;
+    }
+
+    private static TestDatabase behind(PgBouncer pooler, String option) {
+        return new TestDatabase(pooler.urlWithPreparedStatements() + "&" + option);
     }
 
     /** Adds the rows of locks that have long been free. Their names need escaping in SQL. */
@@ -109,48 +112,17 @@ class AgedTableTests {
     void databaseThatRefusesTheSettingStillWorks() throws Exception {
         TestDatabase database = withNewTable(false);
 
-        assertCheapAfterAQuietNight(database, withUnknownSetting(DataSource.class, database), () -> {});
+        assertCheapAfterAQuietNight(database, RefusedSetting.in(database), () -> {});
     }
 
-    @Test
-    void cleanupWorksWithForcedBinaryTransfer() throws Exception {
-        TestDatabase database = withNewTable(false);
-        database.execute("insert into %s values ('old', 1, 1, '1')".formatted(database.table()));
-        try (PgBouncer pooler = PgBouncer.before(postgres.url());
-                JdbcLockBackend backend = database.backend(
-                        new TestDatabase(pooler.urlWithPreparedStatements() + "&prepareThreshold=-1"), "test")) {
-            backend.deleteUnused();
-        }
-
-        assertThat(database.count(database.table())).isZero();
-    }
-
-    /** Misspells the setting, so that the server refuses it. */
-    private static <T> T withUnknownSetting(Class<T> type, Object target) {
-        return type.cast(Proxy.newProxyInstance(
-                AgedTableTests.class.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-                    if (arguments != null && arguments[0] instanceof String sql) {
-                        arguments[0] = sql.replace("enable_seqscan", "unknown_setting");
-                    }
-                    try {
-                        Object result = method.invoke(target, arguments);
-                        return method.getName().matches("getConnection|createStatement")
-                                ? withUnknownSetting(method.getReturnType(), result)
-                                : result;
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause();
-                    }
-                }));
-    }
-
-    @ParameterizedTest(name = "plain dialect: {0}")
-    @ValueSource(booleans = {false, true})
-    void smallTableIsNotScannedBehindAPooler(boolean isPlain) throws Exception {
+    @ParameterizedTest(name = "plain dialect: {0}, prepareThreshold: {1}")
+    @CsvSource({"false, 5", "false, -1", "true, 5", "true, -1"})
+    void smallTableIsNotScannedBehindAPooler(boolean isPlain, int prepareThreshold) throws Exception {
         TestDatabase database = withNewTable(isPlain);
         int locks = 150;
         try (PgBouncer pooler = PgBouncer.before(postgres.url());
                 JdbcLockBackend backend =
-                        database.backend(new TestDatabase(pooler.urlWithPreparedStatements()), "test")) {
+                        database.backend(behind(pooler, "prepareThreshold=" + prepareThreshold), "test")) {
             lock(backend, 0, 10);
             database.execute("analyze " + database.table());
             for (int i = 10; i < locks; i += 10) {
@@ -165,30 +137,37 @@ class AgedTableTests {
         assertThat(RowsRead.from(postgres.url(), database.table(), locks)).isBetween((long) locks, 10L * locks);
     }
 
+    /** The connection is direct, direct with refused settings, or behind a pooler with an option of the driver. */
     @ParameterizedTest(name = "plain dialect: {0}, connection: {1}, statistics: {2}")
     @CsvSource({
         "false, direct, none",
         "false, direct, small",
         "false, direct, emptied",
-        "false, extended, none",
-        "false, extended, small",
-        "false, extended, emptied",
-        "false, simple, none",
-        "false, simple, emptied",
+        "false, refused, none",
+        "false, refused, small",
+        "false, refused, emptied",
+        "false, preferQueryMode=extended, none",
+        "false, preferQueryMode=extended, small",
+        "false, preferQueryMode=extended, emptied",
+        "false, preferQueryMode=simple, none",
+        "false, preferQueryMode=simple, small",
+        "false, preferQueryMode=simple, emptied",
+        "false, prepareThreshold=-1, none",
+        "false, prepareThreshold=-1, small",
+        "false, prepareThreshold=-1, emptied",
         "true, direct, emptied",
-        "true, extended, emptied",
-        "true, simple, emptied"
+        "true, refused, emptied",
+        "true, preferQueryMode=extended, emptied",
+        "true, preferQueryMode=simple, emptied",
+        "true, prepareThreshold=-1, emptied"
     })
-    void cleanupReadsEachRowAFewTimes(boolean isPlain, String queryMode, String statistics) throws Exception {
-        boolean isPooled = !queryMode.equals("direct");
+    void cleanupReadsEachRowAFewTimes(boolean isPlain, String connection, String statistics) throws Exception {
+        boolean isPooled = connection.contains("=");
         int emptied = statistics.equals("emptied") ? GROWTH : 0;
         TestDatabase database = withNewTable(isPlain);
+        DataSource direct = connection.equals("refused") ? RefusedSetting.in(database) : database;
         try (PgBouncer pooler = isPooled ? PgBouncer.before(postgres.url()) : null;
-                JdbcLockBackend backend = database.backend(
-                        isPooled
-                                ? new TestDatabase(pooler.urlWithPreparedStatements() + "&preferQueryMode=" + queryMode)
-                                : database,
-                        "test")) {
+                JdbcLockBackend backend = database.backend(isPooled ? behind(pooler, connection) : direct, "test")) {
             if (emptied > 0) {
                 grow(database);
                 database.execute("delete from " + database.table());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.testserver.MariaDbServerExtension;
+import io.distributedlock.testserver.PgBouncer;
 import io.distributedlock.testserver.PostgresServerExtension;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.postgresql.jdbc.PgConnection;
 
 /** The locks borrow a connection from a pool that resets nothing, and that the application uses too. */
 class SharedPoolTests {
@@ -93,6 +95,26 @@ class SharedPoolTests {
                         database,
                         "set lock_timeout = '7s'",
                         "select string_agg(name || '=' || setting, ' ' order by name) from pg_settings");
+            }
+        }
+
+        @Test
+        void forcedBinaryTransferBehindAPoolerIsRestored() throws Exception {
+            TestDatabase database = new TestDatabase(postgres.url());
+            database.createTable();
+            try (PgBouncer pooler = PgBouncer.before(postgres.url());
+                    Connection session = new TestDatabase(pooler.urlWithPreparedStatements() + "&prepareThreshold=-1")
+                            .getConnection()) {
+                PgConnection driver = session.unwrap(PgConnection.class);
+                List<String> returned = new CopyOnWriteArrayList<>();
+                DataSource pool = poolOf(
+                        session, () -> returned.add(driver.getPrepareThreshold() + " " + driver.getForceBinary()));
+
+                try (Client client = new Client(new JdbcLockBackend(pool, "binary", database.table(), null, 1))) {
+                    assertThat(client.tryAcquire("order")).isPresent();
+                }
+
+                await().untilAsserted(() -> assertThat(returned).containsOnly("-1 true"));
             }
         }
     }
