@@ -3,6 +3,7 @@ package io.distributedlock.fencing.jdbc;
 import io.distributedlock.fencing.FencingToken;
 import java.sql.Timestamp;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -19,10 +20,12 @@ final class PostgresMarks {
         where %1$s.token < excluded.token or (%1$s.token = excluded.token and %1$s.holder = excluded.holder)\
         """;
 
-    /** These settings end with the cleanup's transaction. JIT would compile a scan that cannot be avoided. */
-    private static final String NO_SCANS =
-            "select set_config('enable_seqscan', 'off', true), set_config('enable_sort', 'off', true),"
-                    + " set_config('jit', 'off', true)";
+    /**
+     * These settings end with the cleanup's transaction and, unlike {@code set_config}, need no privilege. JIT would
+     * compile a scan that cannot be avoided.
+     */
+    private static final List<String> NO_SCANS =
+            List.of("set local enable_seqscan = off", "set local enable_sort = off", "set local jit = off");
 
     /**
      * Checks the time twice, because a mark may be used between its selection and its deletion. The order leads the
@@ -54,7 +57,7 @@ final class PostgresMarks {
         boolean disablesScans = acceptsSettings();
         return Objects.requireNonNull(ownTransaction.execute(status -> {
             if (disablesScans) {
-                jdbc.execute(NO_SCANS);
+                NO_SCANS.forEach(jdbc::execute);
             }
             return jdbc.update(DELETE.formatted(table, limit), Timestamp.from(time), Timestamp.from(time));
         }));
@@ -63,7 +66,7 @@ final class PostgresMarks {
     /** A SQL firewall or an imitation of PostgreSQL may refuse them, which would abort the transaction. */
     private boolean acceptsSettings() {
         try {
-            ownTransaction.executeWithoutResult(status -> jdbc.execute(NO_SCANS));
+            ownTransaction.executeWithoutResult(status -> NO_SCANS.forEach(jdbc::execute));
             return true;
         } catch (DataAccessException refused) {
             return false;

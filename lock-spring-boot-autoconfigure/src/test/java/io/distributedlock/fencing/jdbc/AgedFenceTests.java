@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.distributedlock.fencing.FencingToken;
 import io.distributedlock.fencing.StaleTokenException;
 import io.distributedlock.testserver.PostgresServerExtension;
+import io.distributedlock.testserver.RefusedSetting;
 import io.distributedlock.testserver.RowsRead;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -90,7 +91,13 @@ class AgedFenceTests {
             } else if (statistics.equals("current")) {
                 database.jdbc.execute("analyze lock_fence");
             }
-            clean(fence);
+            // A hardened server withholds this function.
+            database.jdbc.execute("alter function set_config rename to hidden");
+            try {
+                clean(fence);
+            } finally {
+                database.jdbc.execute("alter function hidden rename to set_config");
+            }
         }
 
         assertThat(RowsRead.from(database.dataSource.getJdbcUrl(), "lock_fence", GROWTH + 2 * emptied + old) - emptied)
@@ -100,15 +107,12 @@ class AgedFenceTests {
     @Test
     void cleanupWorksIfTheSettingsAreRefused() {
         try (FenceDatabase database = FenceDatabase.postgres(postgres)) {
-            JdbcFence fence = database.fence().build();
+            JdbcFence fence =
+                    database.fence(RefusedSetting.in(database.dataSource)).build();
             enter(fence, 0, 2);
             database.insertMark("old", 1, Instant.EPOCH);
-            database.jdbc.execute("alter function set_config rename to hidden");
-            try {
-                clean(fence);
-            } finally {
-                database.jdbc.execute("alter function hidden rename to set_config");
-            }
+
+            clean(fence);
 
             assertThat(database.marks()).containsExactly(2L);
         }
