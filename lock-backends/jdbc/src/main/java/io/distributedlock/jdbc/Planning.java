@@ -27,7 +27,6 @@ enum Planning {
         if (!isPooled && settings.disableScans()) {
             return UNCHANGED;
         }
-        settings.disableForcedBinaryTransfer();
         try (PreparedStatement probe = connection.prepareStatement(NO_SCANS + "select current_setting(?)")) {
             PREFIXED.applyTo(probe);
             probe.setString(1, "enable_sort");

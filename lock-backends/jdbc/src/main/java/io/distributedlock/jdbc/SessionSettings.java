@@ -16,6 +16,8 @@ import org.postgresql.jdbc.PgConnection;
  */
 final class SessionSettings {
 
+    private static final int DEFAULT_PREPARE_THRESHOLD = 5;
+
     private interface Undo {
         void run() throws SQLException;
     }
@@ -108,16 +110,17 @@ final class SessionSettings {
     }
 
     /**
-     * Suspends the PostgreSQL driver's {@code prepareThreshold=-1}. With it, the driver prepares every statement on the
-     * server, and may split a pair of statements into two transactions.
+     * Suspends the PostgreSQL driver's {@code prepareThreshold=-1}. To force binary transfer, it prepares every
+     * statement on the server, and may split a pair of statements into two transactions.
      */
     void disableForcedBinaryTransfer() throws SQLException {
-        if (PostgresSession.isDriverKnown(connection)
+        if (SqlDialect.of(connection.getMetaData()) == SqlDialect.POSTGRESQL
+                && PostgresSession.isDriverKnown(connection)
                 && connection.unwrap(PGConnection.class) instanceof PgConnection driver
                 && driver.getPrepareThreshold() < 0) {
             int threshold = driver.getPrepareThreshold();
             boolean wasForced = driver.getForceBinary();
-            driver.setPrepareThreshold(0);
+            driver.setPrepareThreshold(DEFAULT_PREPARE_THRESHOLD);
             driver.setForceBinary(false);
             changes.push(() -> {
                 driver.setPrepareThreshold(threshold);

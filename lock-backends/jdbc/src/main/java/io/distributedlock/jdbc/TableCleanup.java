@@ -33,16 +33,18 @@ final class TableCleanup {
                     + " from %1$s where name > ? order by name";
 
     /**
-     * Finds the rows by their range, which the planner rates like the lookup of one lock. It would prefer a scan for a
-     * list of names, so {@code coalesce} keeps the lists from the index. The array is built once, whereas the subquery
-     * of a join may run again for each row.
+     * Finds the rows by their range. Subqueries hide its bounds, so the planner estimates it to be short. It would
+     * prefer a scan for a list of names, so {@code coalesce} keeps the lists from becoming index conditions. The array
+     * is built once, whereas the subquery of a join may run again for each row.
      */
     private static final String POSTGRES_DELETE_ALL = """
         delete from %1$s
-        where name between ? and ? and version = any (?::bigint[]) and coalesce(name = any (array(
-            select name from %1$s
-            where name between ? and ? and version = any (?::bigint[]) and coalesce(name = any (?::text[]), false)
-            for update skip locked)), false)\
+        where name between (select ?::text) and (select ?::text) and version = any (?::bigint[])
+            and coalesce(name = any (array(
+                select name from %1$s
+                where name between (select ?::text) and (select ?::text) and version = any (?::bigint[])
+                    and coalesce(name = any (?::text[]), false)
+                for update skip locked)), false)\
         """;
 
     private final LockTable table;
@@ -81,7 +83,7 @@ final class TableCleanup {
     }
 
     private ResultSet find(long unusedMicros, String after) throws SQLException {
-        // PostgreSQL would sort a table that it takes to be smaller than the limit. A subquery hides the limit's value.
+        // PostgreSQL would sort a table that it estimates to be smaller than the limit. A subquery hides the limit.
         String sql = FIND
                 + (table.planning() == Planning.UNCACHED
                         ? " limit (select %d)".formatted(BATCH)

@@ -94,14 +94,14 @@ class AgedTableTests {
         assertCheapAfterAQuietNight(database, database, () -> {});
     }
 
-    @ParameterizedTest(name = "plain dialect: {0}")
-    @ValueSource(booleans = {false, true})
-    void behindAPoolerNoStatementIsPreparedOnTheServer(boolean isPlain) throws Exception {
+    @ParameterizedTest(name = "plain dialect: {0}, prepareThreshold: {1}")
+    @CsvSource({"false, 5", "false, -1", "true, 5", "true, -1"})
+    void behindAPoolerNoStatementIsPreparedOnTheServer(boolean isPlain, int prepareThreshold) throws Exception {
         TestDatabase database = withNewTable(isPlain);
         PgBouncer pooler = PgBouncer.before(postgres.url());
         TestDatabase pooled = new TestDatabase(pooler.urlWithPreparedStatements());
 
-        assertCheapAfterAQuietNight(database, pooled, () -> {
+        assertCheapAfterAQuietNight(database, behind(pooler, "prepareThreshold=" + prepareThreshold), () -> {
             try (pooler) {
                 assertThat(pooled.count("pg_prepared_statements")).isZero();
             }
@@ -183,5 +183,20 @@ class AgedTableTests {
 
         assertThat(RowsRead.from(postgres.url(), database.table(), 2 * (GROWTH + emptied)) - emptied)
                 .isBetween((long) GROWTH, 4L * GROWTH);
+    }
+
+    @Test
+    void cleanupOfAllAnalyzedNamesNeedsNoSettingToAvoidAScan() throws Exception {
+        TestDatabase database = withNewTable(false);
+        database.execute(
+                "insert into %s select '!' || i, i, 1, '1' from generate_series(1, 300) i".formatted(database.table()));
+        database.execute("analyze " + database.table());
+        grow(database);
+
+        try (JdbcLockBackend backend = database.backend(RefusedSetting.in(database), "test")) {
+            backend.deleteUnused();
+        }
+
+        assertThat(RowsRead.from(postgres.url(), database.table(), 2 * GROWTH)).isBetween((long) GROWTH, 4L * GROWTH);
     }
 }
