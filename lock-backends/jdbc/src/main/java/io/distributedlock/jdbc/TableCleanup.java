@@ -33,11 +33,22 @@ final class TableCleanup {
                     + " from %1$s where name > ? order by name";
 
     /**
-     * Finds the rows by their range. Subqueries hide its bounds, so the planner estimates it to be short. It would
-     * prefer a scan for a list of names, so {@code coalesce} keeps the lists from becoming index conditions. The array
-     * is built once, whereas the subquery of a join may run again for each row.
+     * Each array is built once, and the planner assumes that it is short. It would prefer a scan for a long list, and
+     * with outdated statistics it would run the subquery of a join again for each row.
      */
     private static final String POSTGRES_DELETE_ALL = """
+        delete from %1$s
+        where version = any (?::bigint[]) and name = any (array(
+            select name from %1$s
+            where version = any (?::bigint[]) and name = any (array(select unnest(?::text[])))
+            for update skip locked))\
+        """;
+
+    /**
+     * For sessions that allow scans. The planner prefers the index for a range whose bounds are hidden in subqueries,
+     * and {@code coalesce} keeps the lists from becoming index conditions. The rows in between are read too.
+     */
+    private static final String POSTGRES_DELETE_IN_RANGE = """
         delete from %1$s
         where name between (select ?::text) and (select ?::text) and version = any (?::bigint[])
             and coalesce(name = any (array(
@@ -84,10 +95,10 @@ final class TableCleanup {
 
     private ResultSet find(long unusedMicros, String after) throws SQLException {
         // PostgreSQL would sort a table that it estimates to be smaller than the limit. A subquery hides the limit.
-        String sql = FIND
-                + (table.planning() == Planning.UNCACHED
-                        ? " limit (select %d)".formatted(BATCH)
-                        : table.dialect().first(BATCH));
+        String limit = table.planning() == Planning.UNCACHED
+                ? " limit (select %d)".formatted(BATCH)
+                : table.dialect().first(BATCH);
+        String sql = FIND + limit;
         if (table.planning() != Planning.SIMPLE_QUERIES) {
             PreparedStatement find = table.prepare(sql);
             find.setLong(1, unusedMicros);
@@ -113,23 +124,28 @@ final class TableCleanup {
         }
     }
 
-    /** @param versions by name, in the order of the table */
     private void deleteInPostgres(Map<String, Long> versions) throws SQLException {
         Array listed =
                 table.connection().createArrayOf("bigint", versions.values().toArray());
-        String[] names = versions.keySet().toArray(String[]::new);
-        String first = names[0];
-        String last = names[names.length - 1];
-        Object[] values = {
-            first, last, listed, first, last, listed, table.connection().createArrayOf("text", names)
-        };
+        Object[] inOrder = versions.keySet().toArray();
+        Array names = table.connection().createArrayOf("text", inOrder);
+        if (table.planning() == Planning.UNCACHED) {
+            Object first = inOrder[0];
+            Object last = inOrder[inOrder.length - 1];
+            delete(POSTGRES_DELETE_IN_RANGE, first, last, listed, first, last, listed, names);
+        } else {
+            delete(POSTGRES_DELETE_ALL, listed, listed, names);
+        }
+    }
+
+    private void delete(String sql, Object... values) throws SQLException {
         if (table.planning() == Planning.SIMPLE_QUERIES) {
             try (Statement delete = table.limited(table.connection().createStatement())) {
-                table.commit(delete, () -> delete.execute(withoutParameters(POSTGRES_DELETE_ALL, values)));
+                table.commit(delete, () -> delete.execute(withoutParameters(sql, values)));
             }
             return;
         }
-        PreparedStatement delete = table.prepare(POSTGRES_DELETE_ALL);
+        PreparedStatement delete = table.prepare(sql);
         for (int i = 0; i < values.length; i++) {
             delete.setObject(i + 1, values[i]);
         }

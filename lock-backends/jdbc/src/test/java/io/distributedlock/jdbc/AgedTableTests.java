@@ -199,4 +199,21 @@ class AgedTableTests {
 
         assertThat(RowsRead.from(postgres.url(), database.table(), 2 * GROWTH)).isBetween((long) GROWTH, 4L * GROWTH);
     }
+
+    @Test
+    void cleanupReadsTheRowsThatItKeepsOnlyOnce() throws Exception {
+        TestDatabase database = withNewTable(false);
+        int old = GROWTH / 50;
+        database.execute("""
+                insert into %s
+                select md5(i::text), i, case when i <= %s then 1 else extract(epoch from now()) * 1e6 end, '1'
+                from generate_series(1, %s) i""".formatted(database.table(), old, GROWTH));
+
+        try (JdbcLockBackend backend = database.backend(database, "test")) {
+            backend.deleteUnused();
+        }
+
+        assertThat(RowsRead.from(postgres.url(), database.table(), GROWTH + old))
+                .isBetween((long) GROWTH, GROWTH + 4L * old);
+    }
 }
