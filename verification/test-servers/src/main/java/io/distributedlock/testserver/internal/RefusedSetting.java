@@ -1,4 +1,4 @@
-package io.distributedlock.testserver;
+package io.distributedlock.testserver.internal;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;

@@ -1,4 +1,4 @@
-package io.distributedlock.testserver;
+package io.distributedlock.testserver.internal;
 
 import static org.awaitility.Awaitility.await;
 
