@@ -216,4 +216,32 @@ class AgedTableTests {
         assertThat(RowsRead.from(postgres.url(), database.table(), GROWTH + old))
                 .isBetween((long) GROWTH, GROWTH + 4L * old);
     }
+
+    @Test
+    void cleanupWorksWithForcedBinaryTransfer() throws Exception {
+        TestDatabase database = withNewTable(false);
+        database.execute("insert into %s values ('old', 1, 1, '1')".formatted(database.table()));
+        try (PgBouncer pooler = PgBouncer.before(postgres.url());
+                JdbcLockBackend backend = database.backend(behind(pooler, "prepareThreshold=-1"), "test")) {
+            backend.deleteUnused();
+        }
+
+        assertThat(database.count(database.table())).isZero();
+    }
+
+    @Test
+    void cleanupByRangeKeepsAHeldLockBetweenUnusedOnes() throws Exception {
+        TestDatabase database = withNewTable(false);
+        database.execute("insert into %s values ('a', 1, 1, '1'), ('z', 2, 1, '1')".formatted(database.table()));
+        try (Client client = new Client(database.backend(RefusedSetting.in(database), "test"))) {
+            client.acquire("order");
+
+            client.backend().deleteUnused();
+
+            assertThat(database.count(database.table() + " where name in ('a', 'z')"))
+                    .isZero();
+            assertThat(database.count(database.table() + " where name = 'test:order'"))
+                    .isOne();
+        }
+    }
 }
