@@ -12,6 +12,9 @@ spring:
 
 lock:
   backend: zookeeper
+  # In ZooKeeper, a lease lasts for at most two thirds of the session timeout.
+  lease-time: 10s
+  zookeeper.session-timeout: 15s
   # Tables are created automatically only in an in-memory database, and this one is a file.
   fencing.jdbc.initialize-schema: always
   jdbc.initialize-schema: always
