@@ -80,6 +80,8 @@
                             <arguments>
                                 <argument>${maven.multiModuleProjectDirectory}</argument>
                                 <argument>${tests.plain}</argument>
+                                <argument>${skipTests}</argument>
+                                <argument>${maven.test.skip}</argument>
                             </arguments>
                             <!-- The hook runs when Maven exits, so its thread group must not be destroyed. -->
                             <cleanupDaemonThreads>false</cleanupDaemonThreads>

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @EnabledIfSystemProperty(
         named = "jdbc.url",
         matches = ".+",
-        disabledReason = "tests the database that -Djdbc.url names")
+        disabledReason = "needs a SQL database of your own, named by -Djdbc.url")
 class YourDatabaseTests extends LockBackendContract {
 
     @Override

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @EnabledIfSystemProperty(
         named = "jdbc.url",
         matches = ".+",
-        disabledReason = "tests the database that -Djdbc.url names")
+        disabledReason = "needs a SQL database of your own, named by -Djdbc.url")
 @Execution(ExecutionMode.SAME_THREAD)
 class YourDatabaseFenceTests extends PlainFenceContract {
 

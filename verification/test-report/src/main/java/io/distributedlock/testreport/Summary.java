@@ -3,10 +3,13 @@ package io.distributedlock.testreport;
 import io.distributedlock.testreport.Journal.Entry;
 import io.distributedlock.testreport.Journal.Event;
 import io.distributedlock.testreport.SurefireReports.Failure;
+import io.distributedlock.testreport.SurefireReports.Skip;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,6 +19,8 @@ final class Summary {
 
     /** With up to three lines each, they fit on one screen. */
     private static final int FAILURES_SHOWN = 5;
+
+    private static final int COLUMNS = 120;
 
     private Summary() {}
 
@@ -34,8 +39,21 @@ final class Summary {
         if (results.failures().isEmpty()) {
             FailureCheck.unrecovered(journal).forEach(results::addUnreported);
         }
-        List<String> lines = results.failures().isEmpty() ? gaps(journal, allFastTests) : describe(results.failures());
-        return Stream.concat(lines.stream(), results.totals().stream()).toList();
+        List<String> lines = results.failures().isEmpty()
+                ? gaps(results.skips(), journal, allFastTests)
+                : describe(results.failures());
+        return Stream.concat(lines.stream(), results.totals().stream())
+                .flatMap(Summary::wrap)
+                .toList();
+    }
+
+    /** Breaks a line at spaces. A longer word, such as a path, stays whole. */
+    private static Stream<String> wrap(String line) {
+        int end = line.lastIndexOf(' ', COLUMNS);
+        if (line.length() <= COLUMNS || end < 0 || line.substring(0, end).isBlank()) {
+            return Stream.of(line);
+        }
+        return Stream.concat(Stream.of(line.substring(0, end)), wrap("     " + line.substring(end)));
     }
 
     private static List<String> describe(List<Failure> failures) {
@@ -48,7 +66,7 @@ final class Summary {
         return lines;
     }
 
-    private static List<String> gaps(List<Entry> journal, boolean allFastTests) {
+    private static List<String> gaps(List<Skip> skips, List<Entry> journal, boolean allFastTests) {
         List<String> lines = new ArrayList<>();
         of(Event.RETRIED, journal)
                 .forEach(entry -> lines.add("Retried: " + entry.subject() + " after " + entry.detail()));
@@ -56,17 +74,29 @@ final class Summary {
                 .map(entry -> "Missing: " + entry.subject() + " (" + entry.detail() + ")")
                 .distinct()
                 .forEach(lines::add);
-        of(Event.SKIPPED, journal)
-                .collect(Collectors.groupingBy(
-                        entry -> entry.detail().replaceFirst("^Assumption failed: ", ""),
-                        TreeMap::new,
-                        Collectors.counting()))
-                .forEach((reason, count) -> lines.add("Skipped " + count + ": " + reason));
+        lines.addAll(counted("Skipped tests:", skips.stream()));
+        // Surefire does not report a class that is aborted before its first test, as for a missing server.
+        lines.addAll(counted(
+                "Skipped classes, whose tests are not counted:",
+                of(Event.SKIPPED, journal)
+                        .filter(entry -> !entry.subject().contains("."))
+                        .map(entry -> new Skip(entry.module(), entry.detail()))));
         if (allFastTests) {
-            Stream.of(StoreCoverage.values())
-                    .forEach(store -> store.line(journal).ifPresent(lines::add));
+            lines.addAll(StoreCoverage.table(journal));
         }
         return lines;
+    }
+
+    private static List<String> counted(String heading, Stream<Skip> skips) {
+        Map<String, Long> counts =
+                skips.collect(Collectors.groupingBy(Summary::describe, TreeMap::new, Collectors.counting()));
+        List<String> lines = new ArrayList<>(counts.isEmpty() ? List.of() : List.of("", heading));
+        counts.forEach((reason, count) -> lines.add(String.format(Locale.ROOT, "%4d  %s", count, reason)));
+        return lines;
+    }
+
+    private static String describe(Skip skip) {
+        return StoreCoverage.storeOf(skip.module()) + ": " + skip.reason().replaceFirst("^Assumption failed: ", "");
     }
 
     private static Stream<Entry> of(Event event, List<Entry> journal) {

@@ -16,9 +16,9 @@ public final class SummaryHook {
     private SummaryHook() {}
 
     /**
-     * Starts a new journal and installs the hook.
+     * Starts a new journal and the {@link Progress} lines, and installs the hook.
      *
-     * @param arguments the root of the project, and the tag expression of the fast tests
+     * @param arguments the root of the project, the tag expression of the fast tests, and the two ways to skip tests
      * @throws IOException if the journal of the last build cannot be deleted
      * @throws URISyntaxException if the location of this class is not a path
      */
@@ -30,6 +30,10 @@ public final class SummaryHook {
                 .getLocation()
                 .toURI());
         boolean allFastTests = arguments[1].startsWith("!") && System.getProperty("test") == null;
+        long startMillis = ManagementFactory.getRuntimeMXBean().getStartTime();
+        if (allFastTests && !Boolean.parseBoolean(arguments[2]) && !Boolean.parseBoolean(arguments[3])) {
+            Progress.start(Path.of(arguments[0]), startMillis);
+        }
         // A separate process, because Maven has closed this class loader by then.
         ProcessBuilder summary = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -38,7 +42,7 @@ public final class SummaryHook {
                         classes.toString(),
                         Summary.class.getName(),
                         arguments[0],
-                        Long.toString(ManagementFactory.getRuntimeMXBean().getStartTime()),
+                        Long.toString(startMillis),
                         Boolean.toString(allFastTests))
                 .inheritIO();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> run(summary, classes), "test-summary"));

@@ -22,8 +22,8 @@ final class SurefireReports {
     private static final Pattern CAUSE = Pattern.compile("(?ms)^ *Caused by: (.*?)(?=^ *\\t|^ *Caused by: |\\z)");
 
     private final List<Failure> failures = new ArrayList<>();
+    private final List<Skip> skips = new ArrayList<>();
     private int tests;
-    private int skipped;
 
     private SurefireReports() {}
 
@@ -34,19 +34,31 @@ final class SurefireReports {
      */
     record Failure(String test, String message, Optional<String> rootCause, Path reports) {}
 
+    /** One skipped test, with the name of its module's directory. */
+    record Skip(String module, String reason) {}
+
     static SurefireReports since(Path root, long startMillis) throws IOException {
         SurefireReports results = new SurefireReports();
+        for (Path report : files(root, startMillis)) {
+            results.add(parse(report), root.relativize(report.getParent()));
+        }
+        return results;
+    }
+
+    /** Returns the reports of the test classes that have finished since the start. */
+    static List<Path> files(Path root, long startMillis) throws IOException {
         // Modules are at most two directories deep.
         try (Stream<Path> reports = Files.find(
                 root,
                 5,
                 (file, attributes) -> file.toString().matches(".*surefire-reports.TEST-.*\\.xml")
                         && attributes.lastModifiedTime().toMillis() >= startMillis)) {
-            for (Path report : reports.sorted().toList()) {
-                results.add(parse(report), root.relativize(report.getParent()));
-            }
+            return reports.sorted().toList();
         }
-        return results;
+    }
+
+    List<Skip> skips() {
+        return skips;
     }
 
     List<Failure> failures() {
@@ -62,16 +74,28 @@ final class SurefireReports {
 
     /** Returns empty if no test ran. */
     Optional<String> totals() {
-        String totals = "Tests: %d passed, %d failed, %d skipped"
-                .formatted(tests - skipped - failures.size(), failures.size(), skipped);
+        int passed = tests - skips.size() - failures.size();
+        String totals = "Tests: " + passed + " passed, " + failures.size() + " failed, " + skips.size() + " skipped";
         return tests == 0 ? Optional.empty() : Optional.of(totals);
     }
 
     private void add(Document report, Path directory) {
         tests += report.getElementsByTagName("testcase").getLength();
-        skipped += report.getElementsByTagName("skipped").getLength();
+        addSkips(report.getElementsByTagName("skipped"), directory);
         addFailures(report.getElementsByTagName("failure"), directory);
         addFailures(report.getElementsByTagName("error"), directory);
+    }
+
+    /** A disabled test has its reason as the message, and an aborted one as the first line of a stack trace. */
+    private void addSkips(NodeList found, Path directory) {
+        String module = directory.getName(directory.getNameCount() - 3).toString();
+        for (int i = 0; i < found.getLength(); i++) {
+            Element skip = (Element) found.item(i);
+            String reason = skip.hasAttribute("message")
+                    ? skip.getAttribute("message").replaceFirst(".* ==> ", "")
+                    : skip.getTextContent().strip().replaceFirst("(?s)^\\S+Exception: (.*?)(\\R.*)?$", "$1");
+            skips.add(new Skip(module, Journal.oneLine(reason)));
+        }
     }
 
     private void addFailures(NodeList found, Path directory) {

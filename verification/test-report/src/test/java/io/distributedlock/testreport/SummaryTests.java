@@ -7,6 +7,7 @@ import io.distributedlock.testreport.Journal.Event;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,24 +24,62 @@ class SummaryTests {
 
         assertThat(Summary.lines(root, 0, true))
                 .satisfiesExactly(
-                        line -> assertThat(line).startsWith("Redis: ran on Redis 6.2 embedded. Not tested: "),
-                        line -> assertThat(line)
-                                .startsWith("etcd: ran on no server. ")
-                                .endsWith("-pl lock-backends/etcd"));
+                        line -> assertThat(line).isEmpty(),
+                        line -> assertThat(line).matches("Store +Tested on +Not tested"),
+                        line -> assertThat(line).matches("Redis +Redis 6.2 embedded +the engine's contract.*quorum"),
+                        line -> assertThat(line).matches("etcd +no server +the contract.*"),
+                        line -> assertThat(line).startsWith("To test the rest"),
+                        line -> assertThat(line).startsWith("  ./mvnw verify"));
     }
 
     @Test
-    void listsRetriesMissingServersAndSkippedTests() throws IOException {
+    void listsRetriesMissingServersAndSkippedClasses() throws IOException {
         Journal.append(root, new Entry(Event.RETRIED, "lock-etcd", "ATests.a", "Timeout\tafter\n5 s"));
         Journal.append(root, new Entry(Event.MISSING, "lock-jdbc", "MySQL", "no mysqld on PATH"));
-        Journal.append(root, new Entry(Event.SKIPPED, "lock-etcd", "ATests.b", "Assumption failed: no queue"));
-        Journal.append(root, new Entry(Event.SKIPPED, "lock-etcd", "ATests.c", "Assumption failed: no queue"));
+        Journal.append(root, new Entry(Event.SKIPPED, "lock-jdbc", "ATests", "No MySQL"));
+        Journal.append(root, new Entry(Event.SKIPPED, "lock-jdbc", "BTests$OnMySql", "No MySQL"));
+        Journal.append(root, new Entry(Event.SKIPPED, "lock-jdbc", "CTests.inSurefiresReport", "No MySQL"));
 
         assertThat(Summary.lines(root, 0, false))
                 .containsExactly(
                         "Retried: ATests.a after Timeout after 5 s",
                         "Missing: MySQL (no mysqld on PATH)",
-                        "Skipped 2: no queue");
+                        "",
+                        "Skipped classes, whose tests are not counted:",
+                        "   2  SQL: No MySQL");
+    }
+
+    @Test
+    void givesTheStoreAndReasonOfEachSkippedTest() throws IOException {
+        Path reports = Files.createDirectories(root.resolve("lock-backends/etcd/target/surefire-reports"));
+        Files.writeString(reports.resolve("TEST-ATests.xml"), """
+            <testsuite>
+              <testcase name="a"><skipped>org.opentest4j.TestAbortedException: Assumption failed: no queue
+              \tat A.a(A.java:1)</skipped></testcase>
+              <testcase name="b"><skipped message="System property [url] does not exist ==> needs a URL"/></testcase>
+              <testcase name="c"><skipped message="System property [url] does not exist ==> needs a URL"/></testcase>
+            </testsuite>
+            """);
+
+        assertThat(Summary.lines(root, 0, false))
+                .containsExactly(
+                        "",
+                        "Skipped tests:",
+                        "   2  etcd: needs a URL",
+                        "   1  etcd: no queue",
+                        "Tests: 0 passed, 0 failed, 3 skipped");
+        assertThat(Progress.line(root, 0)).endsWith(". Finished test classes: 1");
+    }
+
+    @Test
+    void longLinesAreWrappedAt120Columns() throws IOException {
+        String reason = "no server here; ".repeat(18).strip();
+        Journal.append(root, new Entry(Event.MISSING, "lock-redis", "Redis", reason));
+
+        List<String> lines = Summary.lines(root, 0, false);
+
+        assertThat(lines).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));
+        assertThat(String.join(" ", lines)).isEqualToNormalizingWhitespace("Missing: Redis (" + reason + ")");
     }
 
     @Test
