@@ -53,7 +53,9 @@ class EtcdLockAutoConfigurationTests {
 
     @Test
     void addressDefaultsToLocalhost() {
-        application.run(context -> assertThat(address(context)).isEqualTo("etcd at localhost:2379"));
+        BackendOnly.of(EtcdLockAutoConfiguration.class)
+                .withPropertyValues("lock.backend=etcd")
+                .run(context -> assertThat(address(context)).isEqualTo("etcd at localhost:2379"));
     }
 
     @Test

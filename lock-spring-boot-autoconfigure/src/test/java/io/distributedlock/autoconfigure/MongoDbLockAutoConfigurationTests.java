@@ -23,8 +23,9 @@ class MongoDbLockAutoConfigurationTests {
             .withConfiguration(AutoConfigurations.of(MongoDbLockAutoConfiguration.class, LockAutoConfiguration.class))
             .withPropertyValues("lock.backend=mongodb");
 
-    private final ApplicationContextRunner application =
-            locks.withConfiguration(AutoConfigurations.of(MongoAutoConfiguration.class));
+    private final ApplicationContextRunner application = locks.withConfiguration(
+                    AutoConfigurations.of(MongoAutoConfiguration.class))
+            .withPropertyValues("spring.mongodb.host=shop.invalid");
 
     @Configuration(proxyBeanMethods = false)
     static class MarkedClient {
@@ -39,7 +40,7 @@ class MongoDbLockAutoConfigurationTests {
     @ParameterizedTest
     @CsvSource({
         "lock.backend=mongodb, test.distributed_lock",
-        "spring.mongodb.uri=mongodb://localhost/shop, shop.distributed_lock",
+        "spring.mongodb.uri=mongodb://shop.invalid/shop, shop.distributed_lock",
         "spring.mongodb.database=shop, shop.distributed_lock",
         "lock.mongodb.database=own, own.distributed_lock",
         "lock.mongodb.collection=mutex, test.mutex"
@@ -48,7 +49,7 @@ class MongoDbLockAutoConfigurationTests {
         application
                 .withPropertyValues(property)
                 .run(context -> assertThat(context.getBean(LockBackend.class).description())
-                        .isEqualTo("collection " + collection + " in MongoDB at localhost:27017"));
+                        .isEqualTo("collection " + collection + " in MongoDB at shop.invalid:27017"));
     }
 
     @Test

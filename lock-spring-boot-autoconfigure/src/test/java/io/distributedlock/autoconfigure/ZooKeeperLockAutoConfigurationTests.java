@@ -175,7 +175,9 @@ class ZooKeeperLockAutoConfigurationTests {
 
     @Test
     void addressDefaultsToLocalhost() {
-        application.run(context -> assertThat(address(context)).contains("localhost:2181"));
+        BackendOnly.of(ZooKeeperLockAutoConfiguration.class)
+                .withPropertyValues("lock.backend=zookeeper")
+                .run(context -> assertThat(address(context)).contains("localhost:2181"));
     }
 
     @Test

@@ -21,17 +21,17 @@ class ServiceConnectionTests {
 
     @Test
     void locksAreInTheRedisContainer() {
-        assertStore("redis", Redis.class, "redis://127.0.0.1:16379");
+        assertStore("redis", Redis.class, "redis://container.invalid:16379");
     }
 
     @Test
     void locksAreInTheZooKeeperContainer() {
-        assertStore("zookeeper", ZooKeeper.class, "127.0.0.1:12181");
+        assertStore("zookeeper", ZooKeeper.class, "container.invalid:12181");
     }
 
     @Test
     void locksAreInTheEtcdContainer() {
-        assertStore("etcd", Etcd.class, "127.0.0.1:12379");
+        assertStore("etcd", Etcd.class, "container.invalid:12379");
     }
 
     private static void assertStore(String backend, Class<?> containers, String address) {
@@ -103,7 +103,7 @@ class ServiceConnectionTests {
 
         @Override
         public String getHost() {
-            return "127.0.0.1";
+            return "container.invalid";
         }
 
         @Override
