@@ -38,7 +38,8 @@ class AheadOfTimeTests {
         List<String> command = new ArrayList<>(
                 List.of(Path.of(System.getProperty("java.home"), "bin", program).toString(), "-cp", classPath));
         // Optimizing code that runs once costs more than it saves.
-        command.add((program.equals("javac") ? "-J" : "") + "-XX:TieredStopAtLevel=1");
+        String forTheJvm = program.equals("javac") ? "-J" : "";
+        command.addAll(List.of(forTheJvm + "-XX:TieredStopAtLevel=1", forTheJvm + "-Duser.language=en"));
         command.addAll(arguments);
         return new ProcessBuilder(command)
                 .redirectErrorStream(true)

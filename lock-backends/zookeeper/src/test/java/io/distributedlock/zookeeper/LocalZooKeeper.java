@@ -101,6 +101,11 @@ final class LocalZooKeeper implements AutoCloseable {
     /** Closes all connections. The data stays in the directory. */
     void stop() {
         connections.shutdown();
+        try {
+            server.getTxnLogFactory().close(); // Windows cannot delete an open file
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     int port() {
@@ -239,7 +244,7 @@ final class LocalZooKeeper implements AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException {
+    public void close() {
         stop();
     }
 }

@@ -37,6 +37,7 @@ public final class ChildJvm implements AutoCloseable {
     /** Options for a fast startup and a small footprint. */
     private static final List<String> SMALL = List.of(
             "-Xmx128m",
+            "-XX:+IgnoreUnrecognizedVMOptions",
             "-XX:TieredStopAtLevel=1",
             "-XX:+UseSerialGC",
             "-XX:+UnlockDiagnosticVMOptions",
@@ -128,6 +129,7 @@ public final class ChildJvm implements AutoCloseable {
             throws IOException {
         List<String> command = new ArrayList<>(launcher);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(List.of("-Duser.language=en", "-Duser.country=US")); // as for the tests themselves
         command.addAll(options);
         command.addAll(List.of("-Dfile.encoding=UTF-8", "-cp", inFile(classPath), main.getName()));
         command.addAll(List.of(arguments));

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.OS;
 
 /** A POSIX signal. */
 public enum Signal {
@@ -41,11 +42,15 @@ public enum Signal {
      * @throws IllegalStateException if the system has no such signal, or no such process
      */
     public void send(Process process) {
+        if (OS.WINDOWS.isCurrentOs()) { // Git for Windows has a kill, but with process IDs of its own
+            throw Unavailable.because("kill", List.of("Windows has no signals"));
+        }
+        ProcessBuilder command = new ProcessBuilder("kill", "-" + name(), Long.toString(process.pid()))
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        command.environment().put("LC_ALL", "C"); // in a Turkish locale, kill does not know KILL and INT
         try {
-            Process kill = new ProcessBuilder("kill", "-" + name(), Long.toString(process.pid()))
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
+            Process kill = command.start();
             if (!kill.waitFor(10, TimeUnit.SECONDS) || kill.exitValue() != 0) {
                 throw new IllegalStateException("kill -" + name() + " " + process.pid() + " failed");
             }

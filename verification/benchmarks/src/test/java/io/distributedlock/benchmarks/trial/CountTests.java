@@ -12,13 +12,15 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirDeletionStrategy;
 
 class CountTests {
 
     private static final long SECOND = 1_000_000_000L;
     private static final long FAULT_AT = 100 * SECOND;
 
-    @TempDir
+    /** Windows cannot delete a file that is mapped, and Java 17 cannot unmap it. */
+    @TempDir(deletionStrategy = TempDirDeletionStrategy.IgnoreFailures.class)
     Path directory;
 
     private Ledger ledger;
