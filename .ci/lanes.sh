@@ -30,18 +30,31 @@ slow_tests_in() { # PACKAGE...
 
 lane_verify() {
   step "./mvnw verify as a new contributor runs it: no installed server, no retries"
-  (unset CI; LOCK_TEST_HIDE_SERVERS=true build verify)
+  (unset CI; LOCK_TEST_HIDE_SERVERS=true launcher='java .ci/DefaultPorts.java' build verify)
   expect_no_installed_server $journal
   expect_tests_of_each_store $journal
 }
 
-# A newer compiler finds more: the null checks of generics need the type annotations that javac 17 drops from class files.
 lane_lint() {
-  does_without JDK-25 || export JAVA_HOME=$jdk25
-  step "All checks of Error Prone, on the tests too"
-  goal=(test-compile -Dspotless.check.skip -Dcheckstyle.skip -Denforcer.skip)
-  if $all; then goal=(verify -DskipTests); fi
-  build -T1 -Pbuild-server clean "${goal[@]}"
+  lint() { # ARGUMENT...
+    step "Static checks with $("${JAVA_HOME:+$JAVA_HOME/bin/}javac" -version)"
+    build -T1 -Plint,model,released clean "$@"
+  }
+  if ! does_without JDK-25; then
+    # Only the warnings of the oldest compiler, and NullAway: the other checks are slow, and follow.
+    lint test-compile -Dspotless.check.skip -Dcheckstyle.skip '-Derrorprone=-Xplugin:ErrorProne -XepDisableAllChecks'
+    # A newer compiler finds more: the null checks of generics need the type annotations that javac 17 drops from class files.
+    export JAVA_HOME=$jdk25
+  fi
+  lint verify -DskipTests
+
+  # A later JDK may remove any of them. Tests run in other JVMs, which never have this access.
+  step "The README's build, in a copy that has no access to the compiler's internals"
+  mkdir "$work/plain"
+  git ls-files -z -co --exclude-standard | tar -c --null -T - --ignore-failed-read | tar -x -C "$work/plain"
+  cd "$work/plain"
+  sed -i /jdk.compiler/d .mvn/jvm.config
+  build -T1 install -DskipTests -Dmaven.install.skip
 }
 
 lane_site() {
@@ -122,10 +135,10 @@ lane_jdk25() {
 }
 
 lane_spring-boot() {
-  published=(-Dmaven.test.skip -P-build-server -pl '!sample-app,!verification/benchmarks')
+  published=(-Dmaven.test.skip -pl '!sample-app,!verification/benchmarks')
   if $all; then
     step "Jars, sources, Javadoc and SBOM as for a release; two builds give the same jars"
-    release=("${published[@]}" -Prelease -Dmdep.analyze.skip -Dspotless.check.skip)
+    release=("${published[@]}" -Prelease)
     build clean install "${release[@]}"
     jars() {
       find . -path '*/target/lock-*.jar' -not -path './verification/benchmarks/*' -exec sha256sum {} + | sort -k 2

@@ -30,7 +30,7 @@ jobs:
           cache: maven
       # Each run has its own range of seeds. A failure prints the command that replays its seed.
       - run: >
-          ./mvnw -B -ntp test -P-build-server -am -pl '${{ matrix.module }}' '-Dtest=${{ matrix.test }}'
+          ./mvnw -B -ntp test -am -pl '${{ matrix.module }}' '-Dtest=${{ matrix.test }}'
           "-Dsimulation.first=$((100000000 + GITHUB_RUN_NUMBER * 20000))" -Dsimulation.seeds=20000
   other-systems:
     name: ${{ matrix.system }}
@@ -53,6 +53,20 @@ jobs:
           $env:CI = $null
           $env:LOCK_TEST_HIDE_SERVERS = 'true'
           ./mvnw -B -ntp verify
+  newest-jdk:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+      - id: newest
+        run: echo "version=$(curl -fsS https://api.adoptium.net/v3/info/available_releases | jq .most_recent_feature_release)" >> "$GITHUB_OUTPUT"
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: ${{ steps.newest.outputs.version }}
+          cache: maven
+      # Without the profile lint: the Error Prone that runs on JDK 17 does not run on JDK 27.
+      - run: LOCK_TEST_HIDE_SERVERS=true CI='' ./mvnw -B -ntp verify
   pauses:
     runs-on: ubuntu-latest
     timeout-minutes: 60
@@ -63,7 +77,7 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
-      - run: LOCK_TEST_HIDE_SERVERS=true CI='' .ci/with-pauses ./mvnw -B -ntp verify -P-build-server
+      - run: LOCK_TEST_HIDE_SERVERS=true CI='' .ci/with-pauses ./mvnw -B -ntp verify
   databases:
     name: ${{ matrix.dialect }}
     runs-on: ubuntu-latest
@@ -100,7 +114,7 @@ jobs:
         timeout-minutes: 20
       # The command of docs/operations/other-databases.md.
       - run: >
-          ./mvnw -B -ntp test -P-build-server -pl lock-spring-boot-autoconfigure -am '-Dtest=YourDatabase*Tests' '-Dtests.plain=any() | none()'
+          ./mvnw -B -ntp test -pl lock-spring-boot-autoconfigure -am '-Dtest=YourDatabase*Tests' '-Dtests.plain=any() | none()'
           '-Djdbc.dialect=${{ matrix.dialect }}' '-Djdbc.url=${{ matrix.url }}' "-Dmaven.test.additionalClasspath=$(ls "$RUNNER_TEMP"/driver/*.jar)"
   etcd:
     runs-on: ubuntu-latest
@@ -115,4 +129,4 @@ jobs:
       - run: |
           curl -fsSL https://github.com/etcd-io/etcd/releases/download/v3.6.13/etcd-v3.6.13-linux-amd64.tar.gz | tar -xz -C "$RUNNER_TEMP"
           echo "$RUNNER_TEMP/etcd-v3.6.13-linux-amd64" >> "$GITHUB_PATH"
-      - run: ./mvnw -B -ntp test -P-build-server -pl lock-backends/etcd -am '-Dtest=Etcd*ContractTests' '-Dtests.plain=any() | none()'
+      - run: ./mvnw -B -ntp test -pl lock-backends/etcd -am '-Dtest=Etcd*ContractTests' '-Dtests.plain=any() | none()'
