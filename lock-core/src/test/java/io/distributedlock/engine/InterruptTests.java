@@ -68,13 +68,14 @@ class InterruptTests {
     @Test
     void interruptedThreadWaitsAtMostTwoSecondsForARelease() {
         SwitchableBackend backend = new SwitchableBackend(store);
-        LockEngine unresponsive =
-                LockEngine.builder(backend).build(); // not closed: close() would wait for the release too
-        Lease lease = unresponsive.acquire(request);
-        backend.line = SwitchableBackend.Line.UNRESPONSIVE;
-        Thread.currentThread().interrupt();
-        assertThat(lease.release()).isEqualTo(ReleaseOutcome.UNKNOWN);
-        assertThat(Thread.interrupted()).isTrue();
+        // An engine that stays open would log the failed release during a later test.
+        try (LockEngine unresponsive = LockEngine.builder(backend).build()) {
+            Lease lease = unresponsive.acquire(request);
+            backend.line = SwitchableBackend.Line.UNRESPONSIVE;
+            Thread.currentThread().interrupt();
+            assertThat(lease.release()).isEqualTo(ReleaseOutcome.UNKNOWN);
+            assertThat(Thread.interrupted()).isTrue();
+        }
         store.forceRelease("order:42").join();
     }
 }
