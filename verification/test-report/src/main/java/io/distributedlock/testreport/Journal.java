@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A file to which all test JVMs of one build append what they did. Each line has four tab-separated fields: event,
@@ -46,7 +47,7 @@ public final class Journal {
         }
     }
 
-    static void append(Path root, Entry entry) {
+    static synchronized void append(Path root, Entry entry) {
         String line = String.join(
                 "\t", entry.event().name(), entry.module(), oneLine(entry.subject()), oneLine(entry.detail()));
         Path file = root.resolve(FILE);
@@ -65,6 +66,10 @@ public final class Journal {
         }
         return Files.readAllLines(file).stream()
                 .map(line -> line.split("\t", -1))
+                // Not every file system appends atomically, so concurrent JVMs can leave a part of a line.
+                .filter(field -> field.length == 4
+                        && Stream.of(Event.values())
+                                .anyMatch(event -> event.name().equals(field[0])))
                 .map(field -> new Entry(Event.valueOf(field[0]), field[1], field[2], field[3]))
                 .toList();
     }

@@ -7,6 +7,7 @@ import io.distributedlock.testreport.Journal.Event;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,7 @@ class SummaryTests {
     void listsRetriesMissingServersAndSkippedClasses() throws IOException {
         Journal.append(root, new Entry(Event.RETRIED, "lock-etcd", "ATests.a", "Timeout\tafter\n5 s"));
         Journal.append(root, new Entry(Event.MISSING, "lock-jdbc", "MySQL", "no mysqld on PATH"));
+        Files.writeString(root.resolve(Journal.FILE), "\nSSED\tlock-jdbc\tPartOfALine\t\n", StandardOpenOption.APPEND);
         Journal.append(root, new Entry(Event.SKIPPED, "lock-jdbc", "ATests", "No MySQL"));
         Journal.append(root, new Entry(Event.SKIPPED, "lock-jdbc", "BTests$OnMySql", "No MySQL"));
         Journal.append(root, new Entry(Event.SKIPPED, "lock-jdbc", "CTests.inSurefiresReport", "No MySQL"));
