@@ -32,7 +32,8 @@ class UnreachableStoreHealthTests {
                     MongoAutoConfiguration.class,
                     MongoDbLockAutoConfiguration.class,
                     LockAutoConfiguration.class,
-                    LockHealthContributorAutoConfiguration.class));
+                    LockHealthContributorAutoConfiguration.class))
+            .withPropertyValues("spring.mongodb.uri=mongodb://" + ADDRESS);
 
     /** Nothing listens at this address, and no other test starts a server on it. */
     private static final String ADDRESS = "127.0.0.1:1";
