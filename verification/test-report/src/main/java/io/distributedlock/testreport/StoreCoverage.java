@@ -50,7 +50,7 @@ enum StoreCoverage {
         lines.addAll(rows);
         lines.add(
                 "To test the rest, put redis-server, etcd, mongod, postgres, pgbouncer, mysqld and mariadbd on the PATH:");
-        lines.add("  ./mvnw verify \"-Pfaults,stores,topologies,timing,integrations\"");
+        lines.add("  ./mvnw verify \"-Pfaults,stores,topologies,timing\"");
         return lines;
     }
 

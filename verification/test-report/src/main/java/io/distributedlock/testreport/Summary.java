@@ -40,11 +40,11 @@ final class Summary {
             FailureCheck.unrecovered(journal).forEach(results::addUnreported);
         }
         List<String> lines = results.failures().isEmpty()
-                ? gaps(results.skips(), journal, allFastTests)
-                : describe(results.failures());
-        return Stream.concat(lines.stream(), results.totals().stream())
-                .flatMap(Summary::wrap)
-                .toList();
+                ? gaps(results.skips(), journal, allFastTests).stream()
+                        .flatMap(Summary::wrap)
+                        .toList()
+                : describe(results.failures()); // not wrapped, because a message may contain a command to copy
+        return Stream.concat(lines.stream(), results.totals().stream()).toList();
     }
 
     /** Breaks a line at spaces. A longer word, such as a path, stays whole. */

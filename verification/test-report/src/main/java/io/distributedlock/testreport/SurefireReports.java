@@ -86,14 +86,14 @@ final class SurefireReports {
         addFailures(report.getElementsByTagName("error"), directory);
     }
 
-    /** A disabled test has its reason as the message, and an aborted one as the first line of a stack trace. */
+    /** A disabled test has its reason as the message, and an aborted one at the top of a stack trace. */
     private void addSkips(NodeList found, Path directory) {
         String module = directory.getName(directory.getNameCount() - 3).toString();
         for (int i = 0; i < found.getLength(); i++) {
             Element skip = (Element) found.item(i);
             String reason = skip.hasAttribute("message")
                     ? skip.getAttribute("message").replaceFirst(".* ==> ", "")
-                    : skip.getTextContent().strip().replaceFirst("(?s)^\\S+Exception: (.*?)(\\R.*)?$", "$1");
+                    : skip.getTextContent().strip().replaceFirst("(?s)^\\S+Exception:?(.*?)(\\R\\s*at .*)?$", "$1");
             skips.add(new Skip(module, Journal.oneLine(reason)));
         }
     }

@@ -56,7 +56,9 @@ class SummaryTests {
         Path reports = Files.createDirectories(root.resolve("lock-backends/etcd/target/surefire-reports"));
         Files.writeString(reports.resolve("TEST-ATests.xml"), """
             <testsuite>
-              <testcase name="a"><skipped>org.opentest4j.TestAbortedException: Assumption failed: no queue
+              <testcase name="a"><skipped>org.opentest4j.TestAbortedException:
+              no
+              queue
               \tat A.a(A.java:1)</skipped></testcase>
               <testcase name="b"><skipped message="System property [url] does not exist ==> needs a URL"/></testcase>
               <testcase name="c"><skipped message="System property [url] does not exist ==> needs a URL"/></testcase>
