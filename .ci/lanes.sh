@@ -30,7 +30,12 @@ slow_tests_in() { # PACKAGE...
 
 lane_verify() {
   step "./mvnw verify as a new contributor runs it: no installed server, no retries"
-  (unset CI; LOCK_TEST_HIDE_SERVERS=true launcher='java .ci/DefaultPorts.java' build verify)
+  launcher='java .ci/DefaultPorts.java'
+  if $install && [ ${#chosen[@]} -eq 0 ] && [ ! -x /usr/sbin/policy-rc.d ]; then
+    launcher= # Debian is starting the services that it installs on these ports
+  fi
+  (unset CI; LOCK_TEST_HIDE_SERVERS=true build verify)
+  launcher=
   expect_no_installed_server $journal
   expect_tests_of_each_store $journal
 }
@@ -41,8 +46,11 @@ lane_lint() {
     build -T1 -Plint,model,released clean "$@"
   }
   if ! does_without JDK-25; then
-    # Only the warnings of the oldest compiler, and NullAway: the other checks are slow, and follow.
-    lint test-compile -Dspotless.check.skip -Dcheckstyle.skip '-Derrorprone=-Xplugin:ErrorProne -XepDisableAllChecks'
+    if $all; then
+      lint verify -DskipTests
+    else # only the warnings of the oldest compiler, and NullAway: the other checks are slow, and follow
+      lint test-compile -Dspotless.check.skip -Dcheckstyle.skip '-Derrorprone=-Xplugin:ErrorProne -XepDisableAllChecks'
+    fi
     # A newer compiler finds more: the null checks of generics need the type annotations that javac 17 drops from class files.
     export JAVA_HOME=$jdk25
   fi
