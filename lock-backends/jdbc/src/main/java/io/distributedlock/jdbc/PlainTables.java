@@ -43,7 +43,7 @@ final class PlainTables {
         }
         PlainTable table = new PlainTable(connection, sql.get(), name);
         if (isPostgres) {
-            table.avoidScans(settings, isPooled);
+            table.prepareForPostgres(settings, isPooled);
         }
         checkOnce(table);
         return Optional.of(table);

@@ -84,7 +84,8 @@ final class SessionSettings {
                     "set lock_wait_timeout = %s, innodb_lock_wait_timeout = %s, sql_safe_updates = %s, sql_mode = ";
             Object[] before =
                     read("select @@lock_wait_timeout, @@innodb_lock_wait_timeout, @@sql_safe_updates, @@sql_mode");
-            execute(names.formatted(1, 1, 0) + "concat_ws(',', nullif(@@sql_mode, ''), 'STRICT_ALL_TABLES')");
+            int rowWait = dialect == SqlDialect.MARIADB ? 0 : 1; // the update of its batches cannot skip a locked row
+            execute(names.formatted(1, rowWait, 0) + "concat_ws(',', nullif(@@sql_mode, ''), 'STRICT_ALL_TABLES')");
             changes.push(() -> execute((names + "'%s'").formatted(before)));
         }
     }
@@ -106,6 +107,23 @@ final class SessionSettings {
                 throw e;
             }
             return false;
+        }
+    }
+
+    /**
+     * Makes PostgreSQL end this session within about two minutes if a firewall drops the connection. By default, it
+     * would keep the session for over two hours, while we open another.
+     */
+    void enableKeepalives() throws SQLException {
+        try {
+            setInPostgres("tcp_keepalives_idle", "60");
+            setInPostgres("tcp_keepalives_interval", "10");
+            setInPostgres("tcp_keepalives_count", "6");
+            setInPostgres("tcp_user_timeout", "120000"); // no keepalive is sent while a reply is unacknowledged
+        } catch (SQLException refused) {
+            if (SqlFailures.isUnreachable(refused)) {
+                throw refused;
+            }
         }
     }
 
