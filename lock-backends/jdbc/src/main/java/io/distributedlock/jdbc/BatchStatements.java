@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The statements that read and write several rows of a {@link LockTable} (ADR 0040). Like its others, they skip rows
- * that are locked.
+ * The statements that read and write several rows of a {@link LockTable} (ADR 0040). Like its others, they do not
+ * wait for rows that are locked.
  */
 final class BatchStatements {
 
@@ -52,7 +52,20 @@ final class BatchStatements {
         returning version, written\
         """;
 
-    /** Without the hints, MariaDB scans small tables in full, and then waits for rows that it does not need. */
+    /**
+     * With a join, MariaDB would keep the new values in a temporary table, which is on disk because of the column
+     * {@code queue}. Without one, a locked row fails the statement, since the session does not wait for row locks. The
+     * version is assigned last, because later assignments see its new value.
+     */
+    private static final String MARIADB_UPDATE = """
+        update %1$s force index (primary)
+        set queue = case %3$s end, written = %2$s, version = case %3$s end
+        where %4$s\
+        """;
+
+    private static final String MARIADB_ROW = "(name = ? and version = ?)";
+
+    /** Without the hints, a small table is scanned in full, and the update waits for rows that it does not need. */
     private static final String MYSQL_UPDATE = """
         update (
             select old.name, new.expected, new.version, new.queue
@@ -218,10 +231,11 @@ final class BatchStatements {
         Map<Boolean, List<Write>> byNovelty = writes.stream()
                 .filter(write -> !isLong(write))
                 .collect(Collectors.partitioningBy(write -> write.expected() == 0));
-        Iterator<WriteResult> updated = writeRows(MYSQL_UPDATE, byNovelty.getOrDefault(false, List.of()))
+        List<Write> updates = byNovelty.getOrDefault(false, List.of());
+        Iterator<WriteResult> updated =
+                (dialect == SqlDialect.MARIADB ? updateByCase(updates) : writeByJoin(MYSQL_UPDATE, updates)).iterator();
+        Iterator<WriteResult> inserted = writeByJoin(MYSQL_INSERT, byNovelty.getOrDefault(true, List.of()))
                 .iterator();
-        Iterator<WriteResult> inserted =
-                writeRows(MYSQL_INSERT, byNovelty.getOrDefault(true, List.of())).iterator();
         Iterator<WriteResult> alone = oneByOne(
                         writes.stream().filter(BatchStatements::isLong).toList())
                 .iterator();
@@ -234,24 +248,36 @@ final class BatchStatements {
         return write.queue().length() > MYSQL_LONGEST_SHARED_RECORD;
     }
 
+    private List<WriteResult> writeByJoin(String template, List<Write> writes) throws SQLException {
+        String rows = String.join(" union all ", Collections.nCopies(writes.size(), MYSQL_ROW));
+        List<Object> values = new ArrayList<>();
+        writes.forEach(write ->
+                Collections.addAll(values, prefix + write.name(), write.expected(), write.version(), write.queue()));
+        return writeRows(template.formatted(table.name(), dialect.writtenClock(), rows, writes.size()), values, writes);
+    }
+
+    private List<WriteResult> updateByCase(List<Write> writes) throws SQLException {
+        String cases = ("when " + MARIADB_ROW + " then ? ").repeat(writes.size());
+        String rows = String.join(" or ", Collections.nCopies(writes.size(), MARIADB_ROW));
+        List<Object> values = new ArrayList<>();
+        writes.forEach(write -> Collections.addAll(values, prefix + write.name(), write.expected(), write.queue()));
+        writes.forEach(write -> Collections.addAll(values, prefix + write.name(), write.expected(), write.version()));
+        writes.forEach(write -> Collections.addAll(values, prefix + write.name(), write.expected()));
+        return writeRows(MARIADB_UPDATE.formatted(table.name(), dialect.writtenClock(), cases, rows), values, writes);
+    }
+
     /**
      * The server reports only a count and the time. The rows are read if only some were written, or if a trigger on the
      * table has suppressed the time.
      */
-    private List<WriteResult> writeRows(String template, List<Write> writes) throws SQLException {
+    private List<WriteResult> writeRows(String sql, List<Object> values, List<Write> writes) throws SQLException {
         if (writes.isEmpty()) {
             return List.of();
         }
-        String rows = String.join(" union all ", Collections.nCopies(writes.size(), MYSQL_ROW));
-        String sql = template.formatted(table.name(), dialect.writtenClock(), rows, String.valueOf(writes.size()));
         int count;
         try (PreparedStatement statement = dialect.prepareWrite(table.connection(), sql)) {
-            int column = 0;
-            for (Write write : writes) {
-                statement.setString(++column, prefix + write.name());
-                statement.setLong(++column, write.expected());
-                statement.setLong(++column, write.version());
-                statement.setString(++column, write.queue());
+            for (int i = 0; i < values.size(); i++) {
+                statement.setObject(i + 1, values.get(i));
             }
             count = table.commit(statement);
             OptionalLong time =
