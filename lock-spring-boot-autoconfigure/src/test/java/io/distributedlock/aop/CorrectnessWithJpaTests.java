@@ -17,11 +17,13 @@ import jakarta.persistence.Id;
 import jakarta.persistence.PersistenceContext;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
@@ -29,8 +31,10 @@ import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration
 import org.springframework.boot.persistence.autoconfigure.EntityScan;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -99,8 +103,23 @@ class CorrectnessWithJpaTests {
     @EntityScan(basePackageClasses = CorrectnessWithJpaTests.class)
     static class Entities {}
 
-    private static void run(BiConsumer<AssertableApplicationContext, Stock> test) {
+    @Configuration(proxyBeanMethods = false)
+    static class TransactionAware {
+
+        @Bean
+        static BeanPostProcessor joinsTransactions() {
+            return new BeanPostProcessor() {
+                @Override
+                public Object postProcessAfterInitialization(Object bean, String name) {
+                    return bean instanceof DataSource pool ? new TransactionAwareDataSourceProxy(pool) : bean;
+                }
+            };
+        }
+    }
+
+    private static void run(BiConsumer<AssertableApplicationContext, Stock> test, Class<?>... configurations) {
         Locking.application(Stock.class, Entities.class)
+                .withUserConfiguration(configurations)
                 .withConfiguration(AutoConfigurations.of(
                         DataSourceAutoConfiguration.class,
                         HibernateJpaAutoConfiguration.class,
@@ -133,6 +152,11 @@ class CorrectnessWithJpaTests {
             assertThat(stock.sell(1)).isEqualTo(8);
             assertThat(quantity(context)).isEqualTo(8);
         });
+    }
+
+    @Test
+    void dataSourceMayBeTransactionAware() {
+        run((context, stock) -> assertThat(stock.sell(1)).isEqualTo(9), TransactionAware.class);
     }
 
     @Test

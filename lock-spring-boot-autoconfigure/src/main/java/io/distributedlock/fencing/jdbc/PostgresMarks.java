@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The fence's statements for PostgreSQL. They run in the application's sessions, and leave no setting there. */
@@ -16,7 +17,7 @@ final class PostgresMarks {
     private static final String RAISE = """
         insert into %1$s (resource, token, holder, touched) values (?, ?, ?, current_timestamp)
         on conflict (resource) do update
-        set token = excluded.token, holder = excluded.holder, touched = current_timestamp
+        set token = excluded.token, holder = excluded.holder, touched = excluded.touched
         where %1$s.token < excluded.token or (%1$s.token = excluded.token and %1$s.holder = excluded.holder)\
         """;
 
@@ -63,12 +64,15 @@ final class PostgresMarks {
         }));
     }
 
-    /** A SQL firewall or an imitation of PostgreSQL may refuse them, which would abort the transaction. */
+    /**
+     * A SQL firewall or an imitation of PostgreSQL may refuse them, which would abort the transaction. After some
+     * refusals, HikariCP closes the connection, and the rollback fails too.
+     */
     private boolean acceptsSettings() {
         try {
             ownTransaction.executeWithoutResult(status -> NO_SCANS.forEach(jdbc::execute));
             return true;
-        } catch (DataAccessException refused) {
+        } catch (DataAccessException | TransactionException refused) {
             return false;
         }
     }

@@ -3,6 +3,7 @@ package io.distributedlock.fencing.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.distributedlock.fencing.FencingToken;
 import io.distributedlock.fencing.StaleTokenException;
 import io.distributedlock.testserver.PostgresServerExtension;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** A PostgreSQL table that was analyzed with ten marks, and then grows before autovacuum notices. */
 @Tag("stores")
@@ -109,6 +111,22 @@ class AgedFenceTests {
         try (FenceDatabase database = FenceDatabase.postgres(postgres)) {
             JdbcFence fence =
                     database.fence(RefusedSetting.in(database.dataSource)).build();
+            enter(fence, 0, 2);
+            database.insertMark("old", 1, Instant.EPOCH);
+
+            clean(fence);
+
+            assertThat(database.marks()).containsExactly(2L);
+        }
+    }
+
+    @Test
+    void cleanupWorksIfARefusedSettingMakesThePoolCloseTheConnection() {
+        try (FenceDatabase database = FenceDatabase.postgres(postgres);
+                HikariDataSource pool = new HikariDataSource()) {
+            pool.setDataSource(
+                    RefusedSetting.asUnsupportedIn(new DriverManagerDataSource(database.dataSource.getJdbcUrl())));
+            JdbcFence fence = database.fence(pool).build();
             enter(fence, 0, 2);
             database.insertMark("old", 1, Instant.EPOCH);
 

@@ -1,5 +1,6 @@
 package io.distributedlock.fencing.jdbc;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Answers.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.mock;
@@ -13,6 +14,9 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 class JdbcFenceBuilderTests {
 
@@ -53,5 +57,21 @@ class JdbcFenceBuilderTests {
         assertThatThrownBy(() -> fence.enter("order", new FencingToken("lock", 0, 1, "a")))
                 .hasMessageContaining("'Oracle'")
                 .hasMessageContaining("Define your own bean of type io.distributedlock.fencing.Fence");
+    }
+
+    @Test
+    void transactionAwareProxyJoinsTheTransactionOfItsManager() {
+        try (FenceDatabase database = FenceDatabase.h2(10_000)) {
+            DataSource proxy = new TransactionAwareDataSourceProxy(database.dataSource);
+            JdbcFence fence = JdbcFence.builder(proxy).build();
+
+            new TransactionTemplate(new JdbcTransactionManager(proxy)).executeWithoutResult(transaction -> {
+                assertThat(fence.joinsTransaction()).isTrue();
+                fence.enter("order", new FencingToken("order", 0, 2, "holder"));
+                transaction.setRollbackOnly();
+            });
+
+            assertThat(database.marks()).isEmpty();
+        }
     }
 }

@@ -39,7 +39,7 @@ public class ReactiveStock {
         FencingToken token = FencingToken.of(locks.current(lock).orElseThrow(), epoch);
         return database.sql("""
                         insert into lock_fence as mark values ($1, $2, $3, current_timestamp)
-                        on conflict (resource) do update set token = $2, holder = $3, touched = current_timestamp
+                        on conflict (resource) do update set token = $2, holder = $3, touched = excluded.touched
                         where mark.token < $2 or (mark.token = $2 and mark.holder = $3)""")
                 .bindValues(List.of(resource, token.value(), token.holder()))
                 .fetch()
