@@ -414,4 +414,17 @@ class RedisClusterTests extends ClosingTests {
                         .withMessageContaining("one of the servers of a Redis Cluster")
                         .withMessageContaining("redis-cluster://"));
     }
+
+    @Test
+    void healthCheckOfOneOfSeveralShardsFailsEveryTime() {
+        for (RedisURI shard : redis.masters()) {
+            RedisLockBackend alone = closedAfterTheTest(redis.backendOfOneServer(shard));
+            for (int check = 0; check < 20; check++) {
+                assertThat(alone.check())
+                        .failsWithin(FAILOVER)
+                        .withThrowableThat()
+                        .withMessageContaining("redis-cluster://");
+            }
+        }
+    }
 }

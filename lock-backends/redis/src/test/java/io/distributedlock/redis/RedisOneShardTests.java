@@ -75,4 +75,9 @@ class RedisOneShardTests extends ClosingTests {
                 .mapToObj(i -> claim("lock-" + i, LONG, Duration.ZERO))
                 .toList();
     }
+
+    @Test
+    void healthCheckPasses() {
+        assertThat(backend.check()).succeedsWithin(Duration.ofSeconds(20));
+    }
 }

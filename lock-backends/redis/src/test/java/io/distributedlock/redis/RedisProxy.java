@@ -97,7 +97,14 @@ final class RedisProxy implements AutoCloseable {
                 List<String> words = new ArrayList<>();
                 String request = read(requests, words);
                 String reply = words.get(0).equals("PING") ? "+PONG\r\n" : "-ERR unknown command\r\n";
-                if (words.get(0).startsWith("EVAL")) {
+                if (words.get(0).equals("SUBSCRIBE")) {
+                    servers.get(0).getOutputStream().write(request.getBytes(ISO_8859_1));
+                    replies.get(0).transferTo(client.getOutputStream()); // only the first shard publishes
+                    return;
+                } else if (words.get(0).equals("TIME")) {
+                    servers.get(0).getOutputStream().write(request.getBytes(ISO_8859_1));
+                    reply = read(replies.get(0), new ArrayList<>());
+                } else if (words.get(0).startsWith("EVAL")) {
                     List<String> keys = words.subList(3, 3 + Integer.parseInt(words.get(2)));
                     scripts.add(keys);
                     String error = errorForKeys.apply(keys);

@@ -60,6 +60,24 @@ class RedisProxyTests extends AbstractRedisTests {
     }
 
     @Test
+    void healthCheckPassesBehindAShardingProxy() {
+        proxy.route(key -> key.endsWith(":probe") ? SlotHash.getSlot(key) % 2 : 0);
+
+        assertThat(backend.check()).succeedsWithin(Duration.ofSeconds(20));
+        assertThat(isRenewedInBatches(acquireAtOnce())).isFalse();
+    }
+
+    @Test
+    void healthCheckPassesWithTheAclOfTheManualWithoutBatching() {
+        RedisLockBackend limited = closedAfterTheTest(RedisLockBackend.builder(redis.asUserOfLocks())
+                .namespace(redis.namespace)
+                .batching(false)
+                .build());
+
+        assertThat(limited.check()).succeedsWithin(Duration.ofSeconds(20));
+    }
+
+    @Test
     void aShardWithFewSlotsIsDetected() {
         proxy.route(key -> SlotHash.getSlot(key) / 200 == 7 ? 1 : 0);
 
