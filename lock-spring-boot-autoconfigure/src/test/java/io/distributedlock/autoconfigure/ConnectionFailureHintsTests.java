@@ -9,14 +9,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ConnectionFailureHintsTests {
 
-    /** On a busy machine, Lettuce may report a rejected login in these ways. */
+    /** Lettuce reports TLS on only one side in these ways, and on a busy machine also a rejected login. */
     @ParameterizedTest
-    @ValueSource(strings = {"Connection closed prematurely", "the server closed the connection at once"})
+    @ValueSource(
+            strings = {
+                "Connection closed prematurely",
+                "the server closed the connection at once",
+                "Connection reset",
+                "Connection initialization timed out"
+            })
     void connectionThatIsClosedDuringTheHandshakeMayBeARejectedLogin(String reason) {
         Exception failure = new RedisConnectionException("Unable to connect to redis:6379: " + reason);
 
         assertThat(new ConnectionFailureHints("lock.redis.url").remedy(failure))
-                .contains("password")
+                .contains("password", "TLS")
                 .endsWith("lock.redis.url")
                 .doesNotContain("Start the server");
     }

@@ -11,11 +11,14 @@ import io.distributedlock.redis.internal.connection.LazyClient;
 import io.distributedlock.testserver.PostgresServerExtension;
 import io.distributedlock.testserver.RedisServerExtension;
 import io.lettuce.core.RedisClient;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -126,5 +129,24 @@ class ConnectionFailureTests {
                 .run(context -> await().atMost(Duration.ofSeconds(30))
                         .untilAsserted(() -> assertThat(output.getOut())
                                 .contains("Start the server, or correct lock.redis.url. " + another)));
+    }
+
+    @Test
+    void tlsOnOnlyOneSideOfRedis(@TempDir Path directory) throws Exception {
+        try (TlsProxy encrypted = new TlsProxy(redis.uri(), directory.resolve("keys.p12"))) {
+            for (String url : List.of(
+                    encrypted.url().replace("https:", "redis:"), redis.uri().replace("redis:", "rediss:"))) {
+                application.withPropertyValues("lock.redis.url=" + url).run(context -> {
+                    assertThat(catchThrowable(
+                                    () -> context.getBean(LockManager.class).acquire(LockRequest.of("a"))))
+                            .hasMessageEndingWith("TLS of lock.redis.url");
+                    assertThat(context.getBean("lockHealthContributor", HealthIndicator.class)
+                                    .health()
+                                    .getStatus()
+                                    .getCode())
+                            .isEqualTo("DOWN");
+                });
+            }
+        }
     }
 }

@@ -7,7 +7,9 @@ import static org.awaitility.Awaitility.await;
 import io.distributedlock.Lease;
 import io.distributedlock.LockManager;
 import io.distributedlock.LockRequest;
+import io.distributedlock.annotation.LockClient;
 import io.distributedlock.autoconfigure.LockAutoConfiguration;
+import io.distributedlock.autoconfigure.LockProperties;
 import io.distributedlock.autoconfigure.RedisLockAutoConfiguration;
 import io.distributedlock.spi.LockBackend;
 import java.io.IOException;
@@ -26,10 +28,15 @@ import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
 import org.redisson.config.SingleServerConfig;
 import org.redisson.config.SslVerificationMode;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
+import org.springframework.beans.factory.support.AutowireCandidateQualifier;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.util.ReflectionUtils;
 
 /** Locks use the server of the application's Redisson client. */
@@ -191,5 +198,58 @@ class RedissonSettingsTests {
                 .run(context -> assertThat(context)
                         .getFailure()
                         .hasStackTraceContaining("The Redisson client 'redisson' has " + problem));
+    }
+
+    /** An application without an engine, which would connect to the default address. */
+    @EnableConfigurationProperties(LockProperties.class)
+    static class WithoutEngine {}
+
+    private static ApplicationContextRunner with(
+            RedisConnectionFactory factory, boolean isMarked, Consumer<Config> settings) {
+        Config config = new Config().setLazyInitialization(true).setNettyThreads(1).setThreads(1);
+        settings.accept(config);
+        return new ApplicationContextRunner()
+                .withUserConfiguration(WithoutEngine.class)
+                .withConfiguration(AutoConfigurations.of(RedisLockAutoConfiguration.class))
+                .withBean("factory", RedisConnectionFactory.class, () -> factory)
+                .withBean("redisson", RedissonClient.class, () -> Redisson.create(config), bean -> {
+                    bean.setDestroyMethodName("shutdown");
+                    if (isMarked) {
+                        ((AbstractBeanDefinition) bean).addQualifier(new AutowireCandidateQualifier(LockClient.class));
+                    }
+                });
+    }
+
+    private static void assertAddress(String address, ApplicationContextRunner application) {
+        application.run(context -> assertThat(context.getBean(LockBackend.class).description()).endsWith(address));
+    }
+
+    @Test
+    void redissonComesBeforeAFactoryIfItIsMarkedOrTheFactoryIsNotConfigured() {
+        Consumer<Config> own = config -> config.useSingleServer().setAddress("redis://127.0.0.1:1");
+
+        assertAddress("127.0.0.1:1", with(new LettuceConnectionFactory(), false, own));
+        assertAddress("127.0.0.1:1", with(new LettuceConnectionFactory(), false, own)
+                .withPropertyValues("spring.data.redis.repositories.enabled=false"));
+        assertAddress("127.0.0.1:1", with(new LettuceConnectionFactory("127.0.0.1", 2), true, own));
+        assertAddress("127.0.0.1:2", with(new LettuceConnectionFactory("127.0.0.1", 2), false, own));
+        assertAddress("localhost:6379", with(new LettuceConnectionFactory(), false, own)
+                .withPropertyValues("spring.data.redis.host=localhost"));
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void redissonThatCannotBeCopiedFailsTheStartupOnlyIfItIsMarked(CapturedOutput output) {
+        Consumer<Config> replicated = config -> config.useReplicatedServers().addNodeAddress("redis://127.0.0.1:1");
+        Consumer<Config> ownCiphers = config -> config.useSingleServer()
+                .setAddress("rediss://127.0.0.1:1")
+                .setSslCiphers(new String[] {"TLS_AES_128_GCM_SHA256"});
+
+        assertAddress("localhost:6379", with(new LettuceConnectionFactory(), false, replicated));
+        assertAddress("localhost:6379", with(new LettuceConnectionFactory(), false, ownCiphers));
+        assertThat(output).contains("The locks use the bean 'factory' at localhost:6379", "replicated", "SslCiphers");
+
+        with(new LettuceConnectionFactory(), true, replicated)
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("cannot be copied"));
     }
 }

@@ -1,0 +1,139 @@
+package io.distributedlock.autoconfigure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.distributedlock.LockManager;
+import io.distributedlock.LockRequest;
+import io.distributedlock.Locking;
+import io.distributedlock.annotation.LockClient;
+import io.distributedlock.testserver.RedisServerExtension;
+import io.lettuce.core.RedisClient;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.data.redis.core.StringRedisTemplate;
+
+/** Settings that seem to choose the server of the locks, and do not, are reported. */
+@Tag("integrations")
+@ExtendWith(OutputCaptureExtension.class)
+@Isolated("captures the output of the JVM")
+class RedisAddressWarningTests {
+
+    private static final String IGNORED = "is ignored since Spring Boot 3";
+
+    @RegisterExtension
+    static final RedisServerExtension redis = RedisServerExtension.own();
+
+    private final ApplicationContextRunner alone = BackendOnly.of(RedisLockAutoConfiguration.class);
+    private final ApplicationContextRunner withSpringData =
+            alone.withConfiguration(AutoConfigurations.of(DataRedisAutoConfiguration.class));
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "spring.redis.host=cache.invalid",
+                "spring.redis.port=6380",
+                "spring.redis.url=redis://:secret@localhost.invalid:6379",
+                "spring.redis.sentinel.nodes=cache.invalid:26379",
+                "spring.redis.cluster.nodes[0]=cache.invalid:6379"
+            })
+    void serverUnderThePrefixOfBoot2FailsOnlyAnApplicationWithoutAnyOther(String property, CapturedOutput output) {
+        alone.withPropertyValues(property, "lock.redis.url=" + redis.uri())
+                .run(context -> assertThat(context).hasNotFailed());
+        withSpringData
+                .withPropertyValues(property, "spring.data.redis.url=" + redis.uri())
+                .run(context -> assertThat(context).hasNotFailed());
+        assertThat(output).doesNotContain(IGNORED);
+
+        withSpringData
+                .withPropertyValues(property)
+                .run(context -> assertThat(context).hasNotFailed());
+        assertThat(output).containsOnlyOnce(IGNORED);
+
+        alone.withPropertyValues(property)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasMessageContaining(IGNORED)
+                        .hasMessageContaining("Set lock.redis.url")
+                        .hasMessageNotContaining("secret"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "spring.redis.host=localhost",
+                "spring.redis.host=127.0.0.1",
+                "spring.redis.port=6379",
+                "spring.redis.url=redis://localhost:6379/0",
+                "spring.redis.timeout=2s"
+            })
+    void localhostUnderThePrefixOfBoot2CausesAWarning(String property, CapturedOutput output) {
+        alone.withPropertyValues(property).run(context -> assertThat(context).hasNotFailed());
+
+        assertThat(output).containsOnlyOnce(IGNORED);
+    }
+
+    static class Marked {
+
+        @Bean
+        @LockClient
+        RedisClient client() {
+            return RedisClient.create(redis.uri());
+        }
+
+        @Bean
+        @Lazy
+        @LockClient
+        StringRedisTemplate template() {
+            throw new AssertionError("A lazy bean was created");
+        }
+    }
+
+    @Test
+    void markOnABeanThatNoStoreCanUseCausesAWarning(CapturedOutput output) {
+        Locking.application(Marked.class).run(context -> assertThat(context).hasNotFailed());
+
+        assertThat(output).containsOnlyOnce("@LockClient on the bean").contains("'template' has no effect");
+    }
+
+    @Test
+    void factoryThatIsRestartedOnAnotherDatabaseLogsAnError(CapturedOutput output) {
+        withSpringData
+                .withConfiguration(AutoConfigurations.of(LockAutoConfiguration.class))
+                .withPropertyValues("spring.data.redis.url=" + redis.uri(), "lock.wait-time=20s")
+                .run(context -> {
+                    LettuceConnectionFactory factory = context.getBean(LettuceConnectionFactory.class);
+                    Runnable lock = () -> context.getBean(LockManager.class)
+                            .acquire(LockRequest.of("order"))
+                            .close();
+                    lock.run();
+                    factory.stop();
+                    factory.start();
+                    lock.run();
+                    factory.setDatabase(5);
+                    factory.resetConnection();
+                    lock.run();
+                    assertThat(output).doesNotContain("have moved");
+
+                    factory.stop();
+                    factory.start();
+                    lock.run();
+
+                    assertThat(output)
+                            .containsOnlyOnce("have moved")
+                            .contains("/0 to redis://", "/5,", "Set lock.redis.url");
+                });
+    }
+}
