@@ -108,7 +108,7 @@ lane_databases() {
 
 lane_faults() {
   slow_tests_in faults
-  expect_tests $journal RolledOutJobTests,RolledOutJobRecordTests
+  expect_tests $journal RolledOutJobTests,RolledOutJobRecordTests,PgpoolTests,GaleraTests
 }
 
 lane_applications() {
@@ -116,7 +116,7 @@ lane_applications() {
   build "${slow[@]}" verify "${slow_profiles[@]}" -Pintegrations \
     -Dsurefire.excludes="$(printf 'io/distributedlock/%s/**,' "${core_packages[@]}" "${other_packages[@]}")"'**/*$*'
   expect_tests $journal ReleasedProgramTests,CorrectnessWithJpaTests,CoroutineTests,OverlapTests,AloneTests,CoroutineAloneTests
-  expect_tests $journal AlwaysLockedTests,CoroutineAlwaysLockedTests
+  expect_tests $journal AlwaysLockedTests,CoroutineAlwaysLockedTests,OpenTelemetryAgentTests
 }
 
 lane_server-versions() {

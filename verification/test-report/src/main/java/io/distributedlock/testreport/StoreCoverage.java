@@ -49,7 +49,7 @@ enum StoreCoverage {
         List<String> lines = new ArrayList<>(List.of("", ROW.formatted("Store", "Tested on", "Not tested")));
         lines.addAll(rows);
         lines.add(
-                "To test the rest, put redis-server, etcd, mongod, postgres, pgbouncer, mysqld and mariadbd on the PATH:");
+                "To test the rest, put redis-server, etcd, mongod, postgres, pgbouncer, pgpool, mysqld and mariadbd on the PATH:");
         lines.add("  ./mvnw verify \"-Pfaults,stores,topologies,timing\"");
         return lines;
     }

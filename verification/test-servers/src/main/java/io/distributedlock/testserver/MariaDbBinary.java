@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The MariaDB binaries.
@@ -43,6 +44,13 @@ record MariaDbBinary(Path install, Path server) implements DatabaseBinary {
     /** Starts a new server with a database {@code test}, and a user {@code root} without a password. */
     @Override
     public DatabaseProcess start() throws IOException {
+        DatabaseProcess process = initialize();
+        start(process);
+        return process;
+    }
+
+    /** Creates the files of a server. */
+    DatabaseProcess initialize() throws IOException {
         DatabaseProcess process = new DatabaseProcess("mariadb", Process::destroyForcibly);
         process.make(
                 install.toString(),
@@ -53,8 +61,11 @@ record MariaDbBinary(Path install, Path server) implements DatabaseBinary {
                 "--skip-name-resolve",
                 NO_SYNC,
                 SMALL_LOG);
-        process.start(
-                "ready for connections",
+        return process;
+    }
+
+    void start(DatabaseProcess process, String... options) {
+        Stream<String> command = Stream.of(
                 server.toString(),
                 "--no-defaults",
                 "--datadir=" + process.data(),
@@ -66,7 +77,9 @@ record MariaDbBinary(Path install, Path server) implements DatabaseBinary {
                 "--innodb-flush-log-at-trx-commit=2",
                 NO_SYNC,
                 SMALL_LOG);
-        return process;
+        process.start(
+                "ready for connections",
+                Stream.concat(command, Stream.of(options)).toArray(String[]::new));
     }
 
     private static Optional<Path> find(String program) {

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -64,8 +65,27 @@ record PostgresBinary(Path directory) implements DatabaseBinary {
                 "--locale=C",
                 "--no-sync",
                 "--no-instructions");
+        return start(process, "ready to accept connections", Duration.ZERO);
+    }
+
+    /** @param lag how late it applies each commit */
+    DatabaseProcess startStandbyOf(DatabaseProcess primary, Duration lag) throws IOException {
+        DatabaseProcess process = new DatabaseProcess("postgres-standby", Signal.INT::send);
+        process.make(
+                initdb().toRealPath().resolveSibling("pg_basebackup").toString(),
+                "--pgdata=" + process.data(),
+                "--host=127.0.0.1",
+                "--port=" + primary.port(),
+                "--username=test",
+                "--write-recovery-conf",
+                "--checkpoint=fast",
+                "--no-sync");
+        return start(process, "ready to accept read-only connections", lag);
+    }
+
+    private DatabaseProcess start(DatabaseProcess process, String readyMessage, Duration lag) {
         process.start(
-                "ready to accept connections",
+                readyMessage,
                 server().toString(),
                 "-D",
                 process.data().toString(),
@@ -75,6 +95,8 @@ record PostgresBinary(Path directory) implements DatabaseBinary {
                 "port=" + process.port(),
                 "-c",
                 "unix_socket_directories=",
+                "-c",
+                "recovery_min_apply_delay=" + lag.toMillis(),
                 "-c",
                 "fsync=off");
         return process;

@@ -42,6 +42,10 @@ public enum Signal {
      * @throws IllegalStateException if the system has no such signal, or no such process
      */
     public void send(Process process) {
+        send(process.toHandle());
+    }
+
+    void send(ProcessHandle process) {
         if (OS.WINDOWS.isCurrentOs()) { // Git for Windows has a kill, but with process IDs of its own
             throw Unavailable.because("kill", List.of("Windows has no signals"));
         }
@@ -65,7 +69,7 @@ public enum Signal {
         }
     }
 
-    private static void awaitPause(Process process) {
+    private static void awaitPause(ProcessHandle process) {
         Path threads = Path.of("/proc", Long.toString(process.pid()), "task");
         long end = System.nanoTime() + PAUSE_TIMEOUT.toNanos();
         while (Files.isDirectory(threads) && !arePaused(threads)) {
