@@ -46,6 +46,7 @@ nav:
       - getting-started.md
       - efficiency-or-correctness.md
       - backends.md
+      - stacks.md
       - sample.md
   - Locking:
       - names.md
@@ -85,6 +86,7 @@ nav:
       - reference/asynchronous.md
       - reference/digests.md
       - reference/stores.md
+      - reference/drivers.md
       - versions.md
       - upgrading.md
       - glossary.md
