@@ -25,8 +25,6 @@ import java.util.stream.IntStream;
  */
 final class BatchStatements {
 
-    private static final Stored NO_ROW = new Stored(0, "", 0, 0);
-
     /** The limit keeps the subquery from becoming a join, which may scan the table. */
     private static final String POSTGRES_READ = """
         select found.version, found.queue, found.written, %2$s, wanted.position - 1
@@ -136,7 +134,7 @@ final class BatchStatements {
     }
 
     private List<Stored> byPosition(PreparedStatement read, int count) throws SQLException {
-        List<Stored> records = new ArrayList<>(Collections.nCopies(count, NO_ROW));
+        List<Stored> records = new ArrayList<>(Collections.nCopies(count, LockTable.NO_ROW));
         try (ResultSet rows = table.planning().query(read)) {
             while (rows.next()) {
                 records.set(rows.getInt(5), LockTable.stored(rows));

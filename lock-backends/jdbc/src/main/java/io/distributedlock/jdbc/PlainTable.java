@@ -89,7 +89,7 @@ final class PlainTable extends LockTable {
         Stored stored;
         try (ResultSet found = planning().query(read)) {
             if (!found.next()) {
-                return new Stored(0, "", 0, 0);
+                return NO_ROW;
             }
             stored = stored(found, 0);
         }
@@ -105,7 +105,7 @@ final class PlainTable extends LockTable {
     OptionalLong write(String prefix, Write write) throws SQLException {
         if (write.queue().length() > sql.maxRecord()) {
             throw new SQLException(
-                    ("The record of the lock has %d characters, but table '%s' holds %d."
+                    ("The record of the lock has %s characters, but table '%s' holds %s."
                                     + " Use fewer permits, readers or instances for one lock")
                             .formatted(write.queue().length(), name(), sql.maxRecord()),
                     "22001");
