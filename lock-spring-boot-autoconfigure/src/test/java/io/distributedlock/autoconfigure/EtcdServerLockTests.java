@@ -75,12 +75,14 @@ class EtcdServerLockTests {
             ApplicationContextRunner encrypted = application
                     .withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class))
                     .withPropertyValues("lock.etcd.endpoints=" + proxy.url(), "lock.wait-time=10s");
-            encrypted
-                    .withPropertyValues(
-                            "lock.etcd.ssl.bundle=etcd",
-                            "spring.ssl.bundle.jks.etcd.truststore.location=file:" + store,
-                            "spring.ssl.bundle.jks.etcd.truststore.password=" + TlsProxy.PASSWORD)
-                    .run(EtcdServerLockTests::locks);
+            ApplicationContextRunner trusting = encrypted.withPropertyValues(
+                    "lock.etcd.ssl.bundle=etcd",
+                    "spring.ssl.bundle.jks.etcd.truststore.location=file:" + store,
+                    "spring.ssl.bundle.jks.etcd.truststore.password=" + TlsProxy.PASSWORD);
+            trusting.run(EtcdServerLockTests::locks);
+            trusting.withPropertyValues("lock.etcd.endpoints=" + proxy.url().replace("localhost", "127.0.0.1"))
+                    .run(context -> assertThatThrownBy(() -> locks(context))
+                            .hasStackTraceContaining("No subject alternative names matching"));
             encrypted.run(
                     context -> assertThatThrownBy(() -> locks(context)).hasStackTraceContaining("certification path"));
         }

@@ -38,8 +38,13 @@ public final class TcpProxy implements AutoCloseable {
     private volatile boolean halfOpen;
 
     public TcpProxy(int serverPort) throws IOException {
+        this(InetAddress.getLoopbackAddress(), serverPort);
+    }
+
+    /** Listens on another loopback address, such as {@code ::1}. */
+    public TcpProxy(InetAddress address, int serverPort) throws IOException {
         this.serverPort = serverPort;
-        listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        listener = new ServerSocket(0, 50, address);
         run(this::accept);
     }
 

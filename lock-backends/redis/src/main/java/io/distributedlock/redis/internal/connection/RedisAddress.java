@@ -12,15 +12,17 @@ public final class RedisAddress {
         String scheme = uri.isSsl() ? "rediss" : "redis";
         if (!uri.getSentinels().isEmpty()) {
             return scheme + "-sentinel://"
-                    + uri.getSentinels().stream()
-                            .map(sentinel -> sentinel.getHost() + ":" + sentinel.getPort())
-                            .collect(Collectors.joining(","))
+                    + uri.getSentinels().stream().map(RedisAddress::server).collect(Collectors.joining(","))
                     + "/" + uri.getDatabase() + "#" + uri.getSentinelMasterId();
         }
         if (uri.getSocket() != null) {
             return "redis-socket://" + uri.getSocket();
         }
-        return scheme + "://" + uri.getHost() + ":" + uri.getPort()
-                + (uri.getDatabase() == 0 ? "" : "/" + uri.getDatabase());
+        return scheme + "://" + server(uri) + (uri.getDatabase() == 0 ? "" : "/" + uri.getDatabase());
+    }
+
+    private static String server(RedisURI uri) {
+        String host = String.valueOf(uri.getHost());
+        return (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + uri.getPort();
     }
 }
