@@ -108,7 +108,7 @@ lane_databases() {
 
 lane_faults() {
   slow_tests_in faults
-  expect_tests $journal RolledOutJobTests,RolledOutJobRecordTests,PgpoolTests,GaleraTests
+  expect_tests $journal RolledOutJobTests,RolledOutJobRecordTests,PgpoolTests,GaleraTests,LocaleTests
 }
 
 lane_applications() {

@@ -15,6 +15,7 @@
     <description>Benchmarks against other lock libraries. Not published.</description>
 
     <properties>
+        <default-locale>OFF</default-locale>
         <maven.deploy.skip>true</maven.deploy.skip>
         <maven.install.skip>true</maven.install.skip>
 

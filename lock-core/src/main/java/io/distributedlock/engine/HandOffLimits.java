@@ -19,7 +19,7 @@ record HandOffLimits(int times, Duration time) {
     HandOffLimits {
         if (times < 0 || times > MAX_TIMES) {
             throw new IllegalArgumentException(
-                    "localHandOffs must be between 0 and %d, but was %d".formatted(MAX_TIMES, times));
+                    "localHandOffs must be between 0 and %s, but was %s".formatted(MAX_TIMES, times));
         }
         if (time.isNegative() || time.compareTo(MAX_TIME) > 0) {
             throw new IllegalArgumentException("localHandOffTime must be between 0 and %s, but was %s"

@@ -47,7 +47,7 @@ final class LockExceptions {
     }
 
     static String heldBy(LockInfo.Holder holder) {
-        return "held by %s since %s with fencing token %d"
+        return "held by %s since %s with fencing token %s"
                 .formatted(
                         holder.info() == null ? "an unknown holder" : holder.info(),
                         holder.since() == null ? "an unknown time" : holder.since(),
@@ -100,7 +100,7 @@ final class LockExceptions {
         return new LockBackendException(
                 name,
                 ("Could not acquire lock '%s' in %s: it has been failing for %s,"
-                                + " and %d calls are already waiting for it (lock.limits.max-waiting-calls-in-outage): %s")
+                                + " and %s calls are already waiting for it (lock.limits.max-waiting-calls-in-outage): %s")
                         .formatted(name, backend, Durations.approximately(duration), limit, reason(cause)),
                 cause,
                 isOutage);
@@ -122,7 +122,7 @@ final class LockExceptions {
     static LockBackendException tooManyWaiting(String name, int limit) {
         return new LockBackendException(
                 name,
-                ("Could not acquire lock '%s': this instance has reached its limit of %d waiting calls."
+                ("Could not acquire lock '%s': this instance has reached its limit of %s waiting calls."
                                 + " Check that the store replies, start fewer calls at a time,"
                                 + " or raise lock.limits.max-waiting-calls (LockEngineBuilder.maxWaitingCalls)")
                         .formatted(name, limit),
@@ -132,7 +132,7 @@ final class LockExceptions {
     static LockBackendException tooManyWaitingForOneLock(String name, int limit) {
         return new LockBackendException(
                 name,
-                ("Could not acquire lock '%s': this instance is close to its limit of %d waiting calls,"
+                ("Could not acquire lock '%s': this instance is close to its limit of %s waiting calls,"
                                 + " and the rest is reserved for other locks. Start fewer calls for this lock at a time,"
                                 + " or raise lock.limits.max-waiting-calls (LockEngineBuilder.maxWaitingCalls)")
                         .formatted(name, limit),
@@ -141,7 +141,7 @@ final class LockExceptions {
 
     static IllegalArgumentException tooManyNames(String name, int count, int limit) {
         return new IllegalArgumentException(
-                ("One call may acquire at most %d locks, but this one requests %d, among them '%s'."
+                ("One call may acquire at most %s locks, but this one requests %s, among them '%s'."
                                 + " Use one lock that covers them, split the work,"
                                 + " or raise lock.limits.max-names-per-call (LockEngineBuilder.maxNamesPerCall)")
                         .formatted(limit, count, name));
@@ -150,8 +150,8 @@ final class LockExceptions {
     LockBackendException groupTooSlow(String name, int acquired, int count, Duration waitTime) {
         return new LockBackendException(
                 name,
-                ("Could not acquire lock '%s': %s granted only %d of the call's"
-                                + " %d locks within the waitTime of %s plus the reply timeout of %s."
+                ("Could not acquire lock '%s': %s granted only %s of the call's"
+                                + " %s locks within the waitTime of %s plus the reply timeout of %s."
                                 + " Raise the waitTime, or request fewer locks in one call")
                         .formatted(
                                 name,
@@ -170,7 +170,7 @@ final class LockExceptions {
     LockLostException lost(ActiveLease.Loss loss) {
         return new LockLostException(
                 loss.name(),
-                ("Lock '%s' (fencing token %d) was lost while its holder was working (%s);"
+                ("Lock '%s' (fencing token %s) was lost while its holder was working (%s);"
                                 + " another holder may have worked at the same time,"
                                 + " but writes to resources that check the token are safe%s")
                         .formatted(loss.name(), loss.token(), loss.reason(), lastRenewal(loss)),
@@ -221,7 +221,7 @@ final class LockExceptions {
         int bytes = text.getBytes(UTF_8).length;
         if (bytes > Lease.MAX_NOTE_BYTES) {
             throw new IllegalArgumentException(
-                    ("A note of lock '%s' must not be longer than %d bytes of UTF-8, but has %d;"
+                    ("A note of lock '%s' must not be longer than %s bytes of UTF-8, but has %s;"
                                     + " store the data elsewhere, and leave its key as the note")
                             .formatted(name, Lease.MAX_NOTE_BYTES, bytes));
         }

@@ -36,11 +36,11 @@ final class OutageCounts {
 
     /** Describes the duration and the effects, for log messages. */
     synchronized String summary(Duration duration) {
-        return "after %s. Calls that did not get their lock: %d%s%s"
+        return "after %s. Calls that did not get their lock: %s%s%s"
                 .formatted(
                         Durations.approximately(duration),
                         failedCalls,
-                        unlockedCalls == 0 ? "" : ", of which %d ran without it".formatted(unlockedCalls),
+                        unlockedCalls == 0 ? "" : ", of which %s ran without it".formatted(unlockedCalls),
                         failedReleases == 0 ? "" : ". Failed releases: " + failedReleases);
     }
 }

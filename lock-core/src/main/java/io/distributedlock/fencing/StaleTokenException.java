@@ -22,7 +22,7 @@ public final class StaleTokenException extends LockException {
     public StaleTokenException(String resource, FencingToken token) {
         super(
                 token.lock(),
-                ("Stale fencing token %3$d for lock '%2$s': resource '%1$s' has seen a later holder."
+                ("Stale fencing token %3$s for lock '%2$s': resource '%1$s' has seen a later holder."
                                 + " Roll back; acquire the lock again to retry")
                         .formatted(resource, token.lock(), token.number()),
                 null);

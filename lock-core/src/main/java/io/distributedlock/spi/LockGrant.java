@@ -22,7 +22,7 @@ public record LockGrant(LockClaim claim, long token, int tokens, long validFromN
     public LockGrant {
         if (tokens < 1 || token < 1 || token > MAX_TOKEN - (tokens - 1)) {
             throw new IllegalArgumentException(
-                    "The fencing token of lock '%s' must be between 1 and 2^53 - 1, but was %d (range of %d)"
+                    "The fencing token of lock '%s' must be between 1 and 2^53 - 1, but was %s (range of %s)"
                             .formatted(claim.name(), token, tokens));
         }
     }

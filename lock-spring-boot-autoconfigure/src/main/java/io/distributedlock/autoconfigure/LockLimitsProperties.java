@@ -39,7 +39,7 @@ public record LockLimitsProperties(
     private static void requirePositive(String key, @Nullable Integer value) {
         if (value != null && value < 1) {
             throw new InvalidLockConfigurationException(
-                    "lock.limits.%s=%d would refuse every call".formatted(key, value),
+                    "lock.limits.%s=%s would refuse every call".formatted(key, value),
                     "Set it to 1 or more, or remove it");
         }
     }

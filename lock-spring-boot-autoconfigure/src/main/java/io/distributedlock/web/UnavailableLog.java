@@ -33,7 +33,7 @@ final class UnavailableLog {
         } else {
             log.warn(
                     "Replied with 503{}: {}",
-                    since == 0 ? "" : ", as to %d requests since the last warning".formatted(since),
+                    since == 0 ? "" : ", as to %s requests since the last warning".formatted(since),
                     failure.getMessage());
         }
     }

@@ -100,7 +100,7 @@ public final class HistoryChecker {
             Hold previous = history.get(i - 1);
             Hold next = history.get(i);
             if (next.from() - longest.to() < 0) {
-                found.add("Lock '%s' had two holders for at least %d ns: token %d was granted while token %d was held"
+                found.add("Lock '%s' had two holders for at least %s ns: token %s was granted while token %s was held"
                         .formatted(
                                 next.name(),
                                 Math.min(longest.to() - next.from(), next.to() - next.from()),
@@ -108,7 +108,7 @@ public final class HistoryChecker {
                                 longest.token()));
             }
             if (next.token() <= previous.token()) {
-                found.add("Token %d of lock '%s' was granted after token %d"
+                found.add("Token %s of lock '%s' was granted after token %s"
                         .formatted(next.token(), next.name(), previous.token()));
             }
             if (next.to() - longest.to() > 0) {

@@ -90,17 +90,17 @@ public final class Occupancy {
         try {
             long readers = get(READERS);
             if (get(WRITERS) > 0 || (writes && readers > 0)) {
-                throw new AssertionError("%s granted while %d writers and %d readers hold the lock"
+                throw new AssertionError("%s granted while %s writers and %s readers hold the lock"
                         .formatted(claim.mode(), get(WRITERS), readers));
             }
             long earlier = readersBefore(grant.token());
             if (claim.permits() > 0 && earlier >= claim.permits()) {
-                throw new AssertionError("%d holders for %d permits".formatted(earlier + 1, claim.permits()));
+                throw new AssertionError("%s holders for %s permits".formatted(earlier + 1, claim.permits()));
             }
             long last = get(writes ? LAST_TOKEN : LAST_TOKEN_OF_WRITER);
             if (grant.token() <= last) {
                 throw new AssertionError(
-                        "%s granted with token %d after token %d".formatted(claim.mode(), grant.token(), last));
+                        "%s granted with token %s after token %s".formatted(claim.mode(), grant.token(), last));
             }
             set(LAST_TOKEN, Math.max(get(LAST_TOKEN), grant.token()));
             if (writes) {

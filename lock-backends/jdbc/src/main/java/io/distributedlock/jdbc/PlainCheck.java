@@ -62,7 +62,7 @@ final class PlainCheck {
         require("its table cannot be read", fixTable, () -> table.read(ROW).version() == 0);
         checkClock("");
         require(
-                "the clock of '%s' does not advance every %d ms"
+                "the clock of '%s' does not advance every %s ms"
                         .formatted(table.sql().clock(), RESOLUTION.toMillis()),
                 fixClock,
                 this::advancesTwice);
@@ -92,7 +92,7 @@ final class PlainCheck {
 
     private void checkClock(String where) throws SQLException {
         require(
-                "the query '%s' does not return the time in UTC%s, or this machine's clock is more than %d minutes off"
+                "the query '%s' does not return the time in UTC%s, or this machine's clock is more than %s minutes off"
                         .formatted(table.sql().clock(), where, MAX_DIFFERENCE.toMinutes()),
                 fixClock,
                 () -> Math.abs(table.now() / 1000 - Environment.SYSTEM.wallMillis()) < MAX_DIFFERENCE.toMillis());
@@ -142,7 +142,7 @@ final class PlainCheck {
                 "an update fails, or changes a row with another version",
                 fixTable,
                 () -> write(version - 1, 1, "").isEmpty());
-        require("a record of %d characters does not come back whole".formatted(record.length()), fixTable, () -> {
+        require("a record of %s characters does not come back whole".formatted(record.length()), fixTable, () -> {
             OptionalLong written = write(version, 2, record);
             Stored stored = table.read(row);
             return stored.queue().equals(record) && written.equals(OptionalLong.of(stored.written()));

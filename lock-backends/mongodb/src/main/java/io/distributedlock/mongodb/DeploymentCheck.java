@@ -97,7 +97,7 @@ final class DeploymentCheck {
         }
         String caveat = set.assumed() ? NEEDS_ROLE : "";
         if (!set.survivesTheLossOfAMember()) {
-            findings.add(("the failure of one member can stop all locks: the replica set has %d voting members, %d of"
+            findings.add(("the failure of one member can stop all locks: the replica set has %s voting members, %s of"
                             + " them with current data. Use at least three that hold data, and no arbiter or"
                             + " delayed member that votes%s")
                     .formatted(set.voters(), set.upToDate(), caveat));

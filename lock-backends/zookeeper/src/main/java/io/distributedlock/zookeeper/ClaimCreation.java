@@ -63,7 +63,7 @@ final class ClaimCreation {
             }
             if (attempt == MAX_ATTEMPTS) {
                 return CompletableFuture.failedFuture(
-                        new IOException("'%s' was deleted %d times in a row while a claim was entering it"
+                        new IOException("'%s' was deleted %s times in a row while a claim was entering it"
                                 .formatted(lock, MAX_ATTEMPTS)));
             }
             return container == null

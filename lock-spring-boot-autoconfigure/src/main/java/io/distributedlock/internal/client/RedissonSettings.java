@@ -86,7 +86,7 @@ public final class RedissonSettings {
         if (is("Cluster")) {
             if (database != 0) {
                 throw refused(
-                        "the database %d in a Cluster".formatted(database),
+                        "the database %s in a Cluster".formatted(database),
                         "Set lock.redis.url to 'redis-cluster://…'");
             }
             return RedisLockBackend.clusterBuilder(addresses("getNodeAddresses")

@@ -33,7 +33,7 @@ abstract class DeadlockClauses extends ManagerClauses {
             CompletableFuture<Boolean> first = takeBoth(one, 1, 2, bothHoldOne);
             CompletableFuture<Boolean> second = takeBoth(two, 2, 1, bothHoldOne);
 
-            assertThat(both.resultOf(first)).as("round %d", round).isNotEqualTo(both.resultOf(second));
+            assertThat(both.resultOf(first)).as("round %s", round).isNotEqualTo(both.resultOf(second));
         }
     }
 

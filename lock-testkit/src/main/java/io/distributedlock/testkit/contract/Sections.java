@@ -40,7 +40,7 @@ final class Sections {
             boolean hasWriter = holders.stream().anyMatch(claim -> claim.mode() == LockMode.EXCLUSIVE);
             int most = hasWriter ? 1 : next.claim.permits();
             if (most > 0 && holders.size() > most) {
-                throw new AssertionError("Lock '%s' had %d holders with valid leases, but may have %d"
+                throw new AssertionError("Lock '%s' had %s holders with valid leases, but may have %s"
                         .formatted(next.claim.name(), holders.size(), most));
             }
         }

@@ -73,7 +73,7 @@ final class Ballot {
 
     private synchronized RedisException noMajority() {
         return new RedisException(
-                "No quorum: %d of %d Redis nodes are required, %d are unavailable: %s"
+                "No quorum: %s of %s Redis nodes are required, %s are unavailable: %s"
                         .formatted(
                                 majority,
                                 nodes,

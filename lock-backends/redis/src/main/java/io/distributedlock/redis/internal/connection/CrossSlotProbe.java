@@ -112,7 +112,7 @@ final class CrossSlotProbe {
             if (failure == null && found == all.length) {
                 state.set(State.ALLOWED);
             } else if (failure == null) {
-                refuse("one script found only %d of %d keys, as behind a sharding proxy".formatted(found, all.length));
+                refuse("one script found only %s of %s keys, as behind a sharding proxy".formatted(found, all.length));
             } else if (!written.isCompletedExceptionally() && isRejection(failure)) {
                 refuse("a script that spans hash slots got the reply '%s'"
                         .formatted(Causes.unwrap(failure).getMessage()));

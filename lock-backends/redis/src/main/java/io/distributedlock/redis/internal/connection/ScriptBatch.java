@@ -97,7 +97,7 @@ final class ScriptBatch extends CommandArgs<String, String> implements EvalComma
             complete(
                     null,
                     new IllegalStateException(
-                            "Redis returned %d results for %d requests".formatted(replies.size(), all.size())));
+                            "Redis returned %s results for %s requests".formatted(replies.size(), all.size())));
             return;
         }
         for (int i = 0; i < all.size(); i++) {

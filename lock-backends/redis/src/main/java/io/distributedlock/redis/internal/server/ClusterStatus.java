@@ -21,7 +21,7 @@ final class ClusterStatus {
         }
         List<String> findings = without == 0
                 ? List.of()
-                : List.of("%d of %d hash slots have no server: locks in them cannot be granted; assign them to a server"
+                : List.of("%s of %s hash slots have no server: locks in them cannot be granted; assign them to a server"
                         .formatted(without, SlotHash.SLOT_COUNT));
         return new BackendStatus(Duration.ZERO, null, null, findings);
     }

@@ -127,8 +127,8 @@ final class ReplicaAcks implements AutoCloseable {
                             .formatted(description, grant.name())));
         } else if (findings.replicas < required) {
             grant.confirmation.completeExceptionally(
-                    new RedisException(("%d replicas of %s had the grant of lock '%s' after %s,"
-                                    + " but min-replica-acks is %d: restore the replicas, or lower it")
+                    new RedisException(("%s replicas of %s had the grant of lock '%s' after %s,"
+                                    + " but min-replica-acks is %s: restore the replicas, or lower it")
                             .formatted(
                                     findings.replicas,
                                     description,
