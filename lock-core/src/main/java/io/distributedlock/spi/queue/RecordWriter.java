@@ -15,7 +15,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Applies changes to the records of one stripe, with one request for all their reads and one for all their writes.
- * Caches the records, so that most changes need no read. Not thread-safe.
+ * Not thread-safe.
+ *
+ * <p>The store keeps one record for each lock: its queue of claims, and a version. It knows nothing about locks, and
+ * only replaces a record if the version is still the expected one. So this instance computes the new queue from the
+ * record that it knows, and writes it on that condition. If another instance was faster, the write fails without
+ * effect, and the change stays open for the caller to try again.
+ *
+ * <p>Usually nobody else has touched a record since this instance last saw it. {@link #writeFromCache} therefore skips
+ * the read and writes from the cached record, or from an empty one. That is safe, because an outdated record has an
+ * outdated version. But only a write checks the version, so a change that finds nothing to write must not trust the
+ * cache. It goes to {@link #readAndWrite}, like those whose write has failed. If a write gets no reply, it may have been
+ * applied, and its changes are told so.
  */
 final class RecordWriter {
 
