@@ -1,9 +1,14 @@
 package io.distributedlock.autoconfigure;
 
 import io.distributedlock.LockListener;
+import io.distributedlock.aop.CommitCheckPostProcessor;
+import io.distributedlock.aop.EarlyValidationPostProcessor;
+import io.distributedlock.aop.RetryPostProcessor;
+import io.distributedlock.internal.advice.EarlyBeansPostProcessor;
 import io.distributedlock.internal.lifecycle.LockLifecycle;
 import io.distributedlock.internal.lifecycle.TaskShutdown;
 import io.distributedlock.observe.LeaseEventPublisher;
+import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -38,7 +43,14 @@ class EngineConfiguration extends EarlyConfiguration {
     @Bean
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
     EarlyBeansPostProcessor distributedLockEarlyBeansPostProcessor() {
-        return new EarlyBeansPostProcessor(beans(), mocks());
+        return new EarlyBeansPostProcessor(
+                beans(),
+                mocks(),
+                List.of(
+                        EpochPostProcessor.class,
+                        EarlyValidationPostProcessor.class,
+                        RetryPostProcessor.class,
+                        CommitCheckPostProcessor.class));
     }
 
     /** A fallback, so that an application can inject its own listener by type. */

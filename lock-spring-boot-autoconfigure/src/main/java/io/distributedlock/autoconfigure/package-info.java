@@ -13,6 +13,7 @@ import org.jspecify.annotations.NullMarked;
  * The mechanisms live in packages below io.distributedlock.internal, and take plain values instead of
  * io.distributedlock.autoconfigure.LockProperties:
  *
+ * - advice shapes the proxies of locked beans;
  * - client chooses the client, address and database of a store;
  * - lifecycle starts and stops locks with the context;
  * - properties checks keys and values at startup;

@@ -1,4 +1,4 @@
-package io.distributedlock.autoconfigure;
+package io.distributedlock.internal.advice;
 
 import io.distributedlock.aop.LockInterceptor;
 import io.distributedlock.aop.LockPointcut;
@@ -32,7 +32,7 @@ import org.springframework.core.Ordered;
  * Lets advice outside the lock proceed more than once, as reactive method security does for each subscription. Spring's
  * invocation passes each interceptor only once, so a second attempt would go straight to the method. See ADR 0043.
  */
-final class RepeatableAdvicePostProcessor implements SmartInstantiationAwareBeanPostProcessor, Ordered {
+public final class RepeatableAdvicePostProcessor implements SmartInstantiationAwareBeanPostProcessor, Ordered {
 
     private static final Logger log = LoggerFactory.getLogger(RepeatableAdvicePostProcessor.class);
 
@@ -41,7 +41,8 @@ final class RepeatableAdvicePostProcessor implements SmartInstantiationAwareBean
 
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
-    static void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
+    /** Registers the private field for native images. */
+    public static void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
         for (String handler : List.of("JdkDynamicAopProxy", "CglibAopProxy$DynamicAdvisedInterceptor")) {
             hints.reflection()
                     .registerTypeIfPresent(

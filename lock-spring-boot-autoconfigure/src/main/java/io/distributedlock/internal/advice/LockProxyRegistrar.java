@@ -1,4 +1,4 @@
-package io.distributedlock.autoconfigure;
+package io.distributedlock.internal.advice;
 
 import org.springframework.aop.config.AopConfigUtils;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
@@ -10,11 +10,12 @@ import org.springframework.core.type.AnnotationMetadata;
  * Registers an auto-proxy creator. With {@code spring.aop.auto=false} Spring Boot registers none, and locked methods
  * would run without their locks.
  */
-final class LockProxyRegistrar implements ImportBeanDefinitionRegistrar {
+public final class LockProxyRegistrar implements ImportBeanDefinitionRegistrar {
 
     private final Environment environment;
 
-    LockProxyRegistrar(Environment environment) {
+    /** Called by Spring, for {@code @Import}. */
+    public LockProxyRegistrar(Environment environment) {
         this.environment = environment;
     }
 

@@ -1,4 +1,4 @@
-package io.distributedlock.autoconfigure;
+package io.distributedlock.internal.advice;
 
 import io.distributedlock.internal.proxy.EarlyProxies;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -11,7 +11,7 @@ import org.springframework.beans.factory.support.RootBeanDefinition;
  * Registers {@link EarlyProxies} and its restorer. They are not {@code @Bean} methods, because the restorer must be
  * defined after the post-processors of all configuration classes, and after the one for jobs.
  */
-final class EarlyProxyInstaller implements BeanDefinitionRegistryPostProcessor {
+public final class EarlyProxyInstaller implements BeanDefinitionRegistryPostProcessor {
 
     @Override
     public void postProcessBeanDefinitionRegistry(BeanDefinitionRegistry registry) {

@@ -1,4 +1,4 @@
-package io.distributedlock.autoconfigure;
+package io.distributedlock.internal.advice;
 
 import io.distributedlock.internal.job.Firing;
 import java.util.Arrays;
@@ -13,8 +13,19 @@ import org.springframework.aop.framework.ReflectiveMethodInvocation;
 import org.springframework.aop.interceptor.ExposeInvocationInterceptor;
 
 /**
- * The invocation of one interceptor, which runs all the advice inside that interceptor each time it proceeds. It
- * extends Spring's class, because interceptors cast to it.
+ * The invocation of one interceptor, which runs all the advice inside that interceptor each time it proceeds.
+ *
+ * <p>Spring passes one invocation to all interceptors of a call. It is a cursor into their list, which
+ * {@code proceed()} advances and nothing resets. When a retry proceeds a second time, the cursor is already at the end,
+ * and the method runs without the advice in between, such as the lock. Aspects avoid that by proceeding with a copy.
+ * This class does the same for interceptors that do not.
+ *
+ * <p>Each interceptor gets its own invocation, whose list contains only that interceptor. Its {@code proceed()}
+ * therefore always reaches {@link #invokeJoinpoint()}, where Spring would call the method. The first time, that
+ * continues the real invocation, so an ordinary call behaves as it does in Spring. Each later time, it continues a
+ * fresh copy of the real invocation, from a copy that was made before the cursor moved. Attributes are shared with the
+ * real invocation, and arguments are restored if inner advice has replaced them. The class extends Spring's, because
+ * interceptors cast to it.
  */
 final class RepeatableInvocation extends ReflectiveMethodInvocation {
 
