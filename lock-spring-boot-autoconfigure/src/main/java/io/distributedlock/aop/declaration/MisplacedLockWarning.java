@@ -1,12 +1,15 @@
 package io.distributedlock.aop.declaration;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Type;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /** Warns about valid annotations that do not lock the work they are meant for. */
@@ -17,7 +20,7 @@ final class MisplacedLockWarning {
     /** A class is scanned again for each of its proxy classes. */
     private final Set<Class<?>> reported = ConcurrentHashMap.newKeySet();
 
-    void check(Method locked) {
+    void check(Method locked, Class<?> targetClass) {
         if (AnnotatedElementUtils.hasAnnotation(locked, Bean.class)) {
             log.warn(
                     "The lock on the @Bean method {} covers only the creation of the bean. What the bean does later runs"
@@ -26,6 +29,30 @@ final class MisplacedLockWarning {
                             + " public method of the bean's class, or of a bean that it calls",
                     InvalidLockException.describe(locked));
         }
+        ResolvableType result = ResolvableType.forMethodReturnType(locked, targetClass);
+        if (isSequence(result) || containsLaterWork(result, new HashSet<>())) {
+            log.warn(
+                    "The lock of {} is released before the work inside its result, a {}, is done. Lock the method that does"
+                            + " that work. A download can write to the HttpServletResponse, or return its Flux directly",
+                    InvalidLockException.describe(locked),
+                    result);
+        }
+    }
+
+    /** @param seen ends the search in types such as {@code T extends Comparable<T>} */
+    private static boolean containsLaterWork(ResolvableType type, Set<Type> seen) {
+        Stream<ResolvableType> contents =
+                type.isArray() ? Stream.of(type.getComponentType()) : Stream.of(type.getGenerics());
+        return type.toClass() != Class.class
+                && seen.add(type.getType())
+                && contents.anyMatch(content -> isSequence(content)
+                        || AsynchronousTypes.contain(content.toClass())
+                        || containsLaterWork(content, seen));
+    }
+
+    /** Kotlin's sequence is lazy like a {@code Stream}. It is not rejected, because it often only wraps a list. */
+    private static boolean isSequence(ResolvableType type) {
+        return type.toClass().getName().equals("kotlin.sequences.Sequence");
     }
 
     /** @param methods the methods that calls of the class execute */
