@@ -15,6 +15,13 @@ import io.distributedlock.aop.declaration.elsewhere.Elsewhere;
 import java.io.IOException;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.core.ResolvableType;
 
 class FallbackTests {
 
@@ -93,5 +100,60 @@ class FallbackTests {
             assertThat(locks.held()).isEmpty();
             assertThat(service.toLockedAndFailing()).isEqualTo("ran");
         });
+    }
+
+    public interface Orders<T> {
+        String place(T order);
+
+        String queue(T order);
+
+        String cancel(T order);
+    }
+
+    static class LockedOrders extends Locking.LockProbe implements Orders<Long> {
+
+        @Override
+        @DistributedLock(name = "a", onContention = OnContention.FALLBACK, fallback = "queue")
+        public String place(Long order) {
+            return "placed";
+        }
+
+        @Override
+        @DistributedLock("queue")
+        public String queue(Long order) {
+            return held().toString();
+        }
+
+        @Override
+        @DistributedLock(name = "a", onContention = OnContention.FALLBACK, fallback = "notInTheInterface")
+        public String cancel(Long order) {
+            return "cancelled";
+        }
+
+        @DistributedLock("queue")
+        public String notInTheInterface(Long order) {
+            return held().toString();
+        }
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    @ResourceLock(Resources.GLOBAL)
+    void behindAJdkProxyAFallbackKeepsItsOwnLockOrWarns(CapturedOutput log) {
+        Locking.application(LockedOrders.class)
+                .withPropertyValues("spring.aop.proxy-target-class=false")
+                .run(context -> {
+                    Orders<Long> orders = context.<Orders<Long>>getBeanProvider(ResolvableType.forClass(Orders.class))
+                            .getObject();
+                    assertThat(AopUtils.isJdkDynamicProxy(orders)).isTrue();
+                    Lease other = Locking.anotherHolderOf("a", context.getBean(LockManager.class));
+                    try (other) {
+                        assertThat(orders.place(7L)).isEqualTo("[a, queue]");
+                        assertThat(log).doesNotContain("without its own lock");
+
+                        assertThat(orders.cancel(7L)).isEqualTo("[a]").isEqualTo(orders.cancel(7L));
+                        assertThat(log).containsOnlyOnce("notInTheInterface(Long) runs without its own lock");
+                    }
+                });
     }
 }
