@@ -3,6 +3,9 @@ package io.distributedlock.internal.job;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.distributedlock.Lease;
+import io.distributedlock.LockManager;
+import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.ScheduledLock;
 import io.distributedlock.job.DueTime;
@@ -189,6 +192,33 @@ class RunNowTests extends SpringJobFixture {
 
             assertThat(seen.all).hasSize(1);
             assertThat(log).containsOnlyOnce("Order that aspect inside the lock: remove its @Order");
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {Import.class, HeldImport.class, HeldReport.class})
+    void schedulerThatRepeatsTheTaskForEachTenantWarnsOnce(Class<?> job, CapturedOutput log) {
+        application(job).run(context -> {
+            for (int tenant = 0; tenant < 3; tenant++) {
+                fireAt(DUE, context);
+            }
+
+            assertThat(seen.all).hasSize(1);
+            assertThat(log).containsOnlyOnce("only the first call runs: loop in the method, or in an aspect");
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {Import.class, HeldReport.class})
+    void plannedFiringIsSkippedWithoutThatWarning(Class<?> job, CapturedOutput log) {
+        application(job).run(context -> {
+            Lease other = Locking.anotherHolderOf("job", context.getBean(LockManager.class));
+            try (other) {
+                fireAt(DUE, context);
+
+                assertThat(seen.all).isEmpty();
+                assertThat(log).doesNotContain("only the first call runs");
+            }
         });
     }
 
