@@ -1,6 +1,7 @@
 package io.distributedlock.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
@@ -15,6 +16,8 @@ import java.util.List;
 import java.util.Set;
 import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.aspectj.lang.annotation.Aspect;
+import org.aspectj.lang.annotation.Before;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -31,6 +34,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.validation.autoconfigure.ValidationAutoConfiguration;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Primary;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseBuilder;
@@ -40,6 +44,7 @@ import org.springframework.retry.annotation.Backoff;
 import org.springframework.retry.annotation.EnableRetry;
 import org.springframework.retry.annotation.Retryable;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.validation.annotation.Validated;
@@ -165,5 +170,53 @@ class EarlyBeansTests {
                     });
                     softly.assertThat(ledger.read(7L)).containsExactly("entry:7");
                 }));
+    }
+
+    @Aspect
+    static class Audit {
+        @Before("execution(* *..EarlyBeansTests.Plugin.run())")
+        public void before() {}
+    }
+
+    static class Plugin extends Locking.LockProbe {
+        @DistributedLock("plugin")
+        public List<String> run() {
+            return held();
+        }
+    }
+
+    @Test
+    void secondContextAcceptsALockedBeanWithAnAspect() {
+        Locking.application(Audit.class, Plugin.class)
+                .run(first -> Locking.application()
+                        .withInitializer(second ->
+                                second.getBeanFactory().registerSingleton("plugin", first.getBean(Plugin.class)))
+                        .run(second ->
+                                assertThat(second.getBean(Plugin.class).run()).containsExactly("plugin")));
+    }
+
+    static class FixedListeners {
+        @Bean
+        @Primary
+        PlatformTransactionManager fixed(DataSource database) {
+            JdbcTransactionManager manager = new JdbcTransactionManager(database);
+            manager.setTransactionExecutionListeners(List.of(OWN_LISTENER));
+            return manager;
+        }
+    }
+
+    private static final TransactionExecutionListener OWN_LISTENER = new TransactionExecutionListener() {};
+
+    @Test
+    void managerWithAnImmutableListOfListenersRollsBackAfterALoss() {
+        Locking.application(Database.class, FixedListeners.class, Ledger.class).run(context -> {
+            assertThatExceptionOfType(LockLostException.class)
+                    .isThrownBy(context.getBean(Ledger.class)::bookAndLoseTheLock);
+
+            assertThat(new JdbcTemplate(context.getBean(DataSource.class)).queryForList("select * from entry"))
+                    .isEmpty();
+            assertThat(context.getBean("fixed", JdbcTransactionManager.class).getTransactionExecutionListeners())
+                    .contains(OWN_LISTENER);
+        });
     }
 }
