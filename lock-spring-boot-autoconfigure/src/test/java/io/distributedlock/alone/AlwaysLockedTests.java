@@ -28,4 +28,19 @@ class AlwaysLockedTests extends AlwaysLockedTable {
     void streamsRunOnlyUnderTheirLock() throws Exception {
         assertAlwaysLocked(beans, Kind.MONO, Kind.FLUX);
     }
+
+    @Test
+    void withTheAdviceInsideBlockingMethodsAndFuturesRunLockedOrWarn() throws Exception {
+        assertLockedWithAdviceInside(beans, Kind.BLOCKING, Kind.FUTURE, Kind.ASYNC);
+    }
+
+    @Test
+    void withTheAdviceInsideStreamsRunLockedOrWarn() throws Exception {
+        assertLockedWithAdviceInside(beans, Kind.MONO, Kind.FLUX);
+    }
+
+    @Test
+    void withTheAdviceInsideFencedMethodsRunFencedOrWarn(@TempDir Path classes) throws Exception {
+        assertLockedWithAdviceInside(Beans.fenced(classes), Kind.BLOCKING);
+    }
 }

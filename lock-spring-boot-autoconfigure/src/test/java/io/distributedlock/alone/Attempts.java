@@ -5,23 +5,29 @@ import io.distributedlock.LockManager;
 import io.distributedlock.LockNotAcquiredException;
 import io.distributedlock.LockRequest;
 import io.distributedlock.annotation.DistributedLock;
+import io.distributedlock.annotation.Guarantee;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.time.Duration;
+import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.function.ThrowingSupplier;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.ReactiveSecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextImpl;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -32,6 +38,10 @@ public final class Attempts {
     @Retention(RetentionPolicy.RUNTIME)
     @DistributedLock(name = "#{#work.lock()}", waitTime = "0")
     public @interface Locked {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @DistributedLock(name = "#{#work.lock()}", waitTime = "0", guarantee = Guarantee.CORRECTNESS)
+    @interface Fenced {}
 
     /** What the caller does with a returned stream. It calls any other method again instead. */
     enum Caller {
@@ -53,6 +63,9 @@ public final class Attempts {
     private static final String OWN_FAILURE = "the first run fails";
 
     private final String lock = UUID.randomUUID().toString();
+    private final JdbcTemplate jdbc;
+    private final boolean mayChangeThread;
+    private final Queue<Flux<Object>> detached = new ConcurrentLinkedQueue<>();
     private final LockManager locks;
     private final LockManager otherInstance;
     private final Situation situation;
@@ -60,8 +73,11 @@ public final class Attempts {
     private final Set<String> faults = new ConcurrentSkipListSet<>();
     private final CompletableFuture<Lease> other = new CompletableFuture<>();
 
-    Attempts(LockManager locks, LockManager otherInstance, Situation situation) {
-        this.locks = locks;
+    /** @param mayChangeThread whether advice inside the lock moves the method to a thread that does not know the lock */
+    Attempts(Application application, LockManager otherInstance, Situation situation, boolean mayChangeThread) {
+        this.jdbc = application.jdbc;
+        this.mayChangeThread = mayChangeThread;
+        this.locks = application.context.getBean(LockManager.class);
         this.otherInstance = otherInstance;
         this.situation = situation;
     }
@@ -73,6 +89,20 @@ public final class Attempts {
     public String blocking() {
         checkOwnLock();
         return work();
+    }
+
+    public String fenced() {
+        String marks = "select count(*) from lock_fence where resource like ? and token = ?";
+        long token = locks.current(lock).map(Lease::fencingToken).orElse(0L);
+        if (!TransactionSynchronizationManager.isActualTransactionActive()
+                || jdbc.queryForObject(marks, int.class, "%" + lock, token) == 0) {
+            faults.add("worked without its fence");
+        }
+        return blocking();
+    }
+
+    void afterTheCall(Flux<Object> method) {
+        detached.add(method);
     }
 
     public CompletableFuture<Object> async() {
@@ -93,7 +123,9 @@ public final class Attempts {
     }
 
     private void checkOwnLock() {
-        if (locks.current(lock).filter(Lease::isHeld).isEmpty()) {
+        if (mayChangeThread
+                ? locks.held().stream().noneMatch(held -> held.name().equals(lock))
+                : locks.current(lock).filter(Lease::isHeld).isEmpty()) {
             faults.add("called without its lock");
         }
     }
@@ -136,11 +168,8 @@ public final class Attempts {
             case REPEATS -> once.onErrorComplete().repeat(3);
             case TWICE_CONCURRENTLY -> Flux.merge(once.onErrorComplete(), once.onErrorComplete());
         };
-        Object result = all.timeout(Trace.TIMEOUT)
-                .doOnError(this::checkFailure)
-                .onErrorComplete()
-                .contextWrite(ReactiveSecurityContextHolder.withAuthentication(USER))
-                .blockLast();
+        Object result = resultOf(all);
+        detached.forEach(later -> resultOf(later.doFirst(Attempts::signIn).subscribeOn(Schedulers.boundedElastic())));
         if (situation == Situation.TAKEN
                 ? result != null
                 : faults.isEmpty() && !Trace.eventually(() -> runs.get() > 0)) {
@@ -151,6 +180,14 @@ public final class Attempts {
             faults.add("kept its lock");
         }
         return faults;
+    }
+
+    private @Nullable Object resultOf(Flux<Object> calls) {
+        return calls.timeout(Trace.TIMEOUT)
+                .doOnError(this::checkFailure)
+                .onErrorComplete()
+                .contextWrite(ReactiveSecurityContextHolder.withAuthentication(USER))
+                .blockLast();
     }
 
     private void checkFailure(Throwable thrown) {
@@ -168,6 +205,9 @@ public final class Attempts {
     static Flux<Object> streamOf(ThrowingSupplier<Object> method) {
         try {
             Object result = method.get();
+            if (result == null) {
+                return Flux.empty();
+            }
             ReactiveAdapter adapter =
                     ReactiveAdapterRegistry.getSharedInstance().getAdapter(result.getClass());
             return adapter == null ? Flux.just(result) : Flux.from(adapter.toPublisher(result));

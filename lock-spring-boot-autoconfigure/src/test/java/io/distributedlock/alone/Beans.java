@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
@@ -64,24 +66,40 @@ final class Beans {
     /** Returns, for each advice, a class with a method of each of the kinds. */
     static Map<Outer, Class<?>> withOuterAdvice(Path directory, List<Kind> kinds)
             throws IOException, IllegalAccessException {
-        StringBuilder source = new StringBuilder(IMPORTS);
-        for (Outer outer : Outer.available()) {
-            source.append("class Inside%s {%n".formatted(outer));
-            for (Kind kind : kinds) {
-                source.append("%s %s @Attempts.Locked public %s %s(Attempts work) { return work.%s(); }%n"
+        return forEachAdvice(
+                directory,
+                "Behind",
+                outer -> kinds.stream()
+                        .map(kind -> "%s %s @Attempts.Locked public %s %s(Attempts work) { return work.%s(); }%n"
+                                .formatted(
+                                        kind == Kind.ASYNC ? "@Async(\"usersExecutor\")" : "",
+                                        annotations(kind, outer.annotations),
+                                        kind.returnType,
+                                        kind.methodName(),
+                                        kind.body))
+                        .collect(Collectors.joining()));
+    }
+
+    /** Returns, for each advice, a class with a blocking method that has {@code guarantee = CORRECTNESS}. */
+    static Map<Outer, Class<?>> fenced(Path directory) throws IOException, IllegalAccessException {
+        return forEachAdvice(
+                directory,
+                "Fenced",
+                outer -> "%s %s @Attempts.Fenced public String blocking(Attempts work) { return work.fenced(); }"
                         .formatted(
-                                kind == Kind.ASYNC ? "@Async(\"usersExecutor\")" : "",
-                                annotations(kind, outer.annotations),
-                                kind.returnType,
-                                kind.methodName(),
-                                kind.body));
-            }
-            source.append("}\n");
-        }
+                                outer.annotations.contains("@Transactional") ? "" : "@Transactional(\"jdbc\")",
+                                annotations(Kind.BLOCKING, outer.annotations)));
+    }
+
+    private static Map<Outer, Class<?>> forEachAdvice(Path directory, String prefix, Function<Outer, String> methods)
+            throws IOException, IllegalAccessException {
+        StringBuilder source = new StringBuilder(IMPORTS);
+        Outer.available()
+                .forEach(outer -> source.append("class %s%s { %s }%n".formatted(prefix, outer, methods.apply(outer))));
         compile(directory, source.toString());
         Map<Outer, Class<?>> classes = new LinkedHashMap<>();
         for (Outer outer : Outer.available()) {
-            classes.put(outer, define(directory, "Inside" + outer));
+            classes.put(outer, define(directory, prefix + outer));
         }
         return classes;
     }

@@ -3,7 +3,10 @@ package io.distributedlock.alone;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Advice outside the lock, written as in {@link Declared}. {@link OuterAdvice} configures it. */
+/**
+ * Advice that belongs outside the lock, written as in {@link Declared}. {@link OuterAdvice} configures it. The table also puts it
+ * inside.
+ */
 public enum Outer {
     NONE(Declared.PLAIN.annotations),
     SECURED(Declared.SECURED.annotations),
@@ -18,6 +21,7 @@ public enum Outer {
     CACHE(Declared.CACHE.annotations),
     ASPECT(Declared.REPEAT_OUTSIDE.annotations),
     DEFERRING("@OuterAdvice.Deferred"),
+    DETACHING("@OuterAdvice.Detached"),
     TWICE("@OuterAdvice.Twice"),
     TWICE_DEFERRING_SECURED("@OuterAdvice.Twice @OuterAdvice.Deferred", Declared.SECURED.annotations);
 
@@ -25,6 +29,11 @@ public enum Outer {
 
     Outer(String... annotations) {
         this.annotations = String.join(" ", annotations);
+    }
+
+    /** Resilience4j retries a future on its scheduler. */
+    boolean changesThread() {
+        return annotations.contains("@OuterAdvice.Deferred") || this == DETACHING || this == RESILIENCE4J;
     }
 
     public boolean needsSpring7() {

@@ -1,5 +1,7 @@
 package io.distributedlock.alone;
 
+import io.distributedlock.fencing.Fence;
+import io.distributedlock.fencing.jdbc.JdbcFence;
 import io.github.resilience4j.retry.RetryConfig;
 import io.github.resilience4j.retry.RetryRegistry;
 import io.github.resilience4j.spring6.fallback.FallbackDecorators;
@@ -14,7 +16,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.springframework.aop.Advisor;
@@ -30,7 +34,9 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.DefaultParameterNameDiscoverer;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.expression.spel.standard.SpelExpressionParser;
+import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.retry.annotation.Backoff;
 import org.springframework.retry.annotation.EnableRetry;
 import org.springframework.retry.annotation.Retryable;
@@ -57,6 +63,10 @@ public class OuterAdvice {
     /** An interceptor proceeds for each subscription, or else on another thread. */
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Deferred {}
+
+    /** An interceptor returns at once, and proceeds later on another thread, like a home-made {@code @Async}. */
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Detached {}
 
     @Retention(RetentionPolicy.RUNTIME)
     @Retryable(maxAttempts = 2, backoff = @Backoff(1))
@@ -101,6 +111,25 @@ public class OuterAdvice {
                     deferred(call).singleOrEmpty().doFirst(Attempts::signIn).subscribeOn(Schedulers.boundedElastic());
             return call.getMethod().getReturnType() == String.class ? later.block() : later.toFuture();
         });
+    }
+
+    @Bean
+    static Advisor detaching() {
+        return advisor(Detached.class, 2, call -> {
+            ((Attempts) call.getArguments()[0]).afterTheCall(deferred(call));
+            if (returnsStream(call)) {
+                return asResult(call, Flux.empty());
+            }
+            return call.getMethod().getReturnType() == String.class ? null : CompletableFuture.completedFuture(null);
+        });
+    }
+
+    @Bean
+    static Fence fence(Application application) {
+        DataSource database = application.jdbc.getDataSource();
+        new ResourceDatabasePopulator(new ClassPathResource("io/distributedlock/fencing/jdbc/schema-h2.sql"))
+                .execute(database);
+        return JdbcFence.builder(database).build();
     }
 
     private static Advisor advisor(Class<? extends Annotation> annotation, int order, MethodInterceptor advice) {

@@ -3,9 +3,10 @@ package io.distributedlock.alone;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.springframework.security.access.prepost.PreAuthorize;
+import org.springframework.transaction.annotation.Transactional;
 import reactor.core.publisher.Mono;
 
-/** The table's sample for {@code ./mvnw verify}: a {@code Mono} behind method security. */
+/** The table's sample for {@code ./mvnw verify}. */
 class ShortAlwaysLockedTests extends AlwaysLockedTable {
 
     static class Secured {
@@ -19,5 +20,19 @@ class ShortAlwaysLockedTests extends AlwaysLockedTable {
     @Test
     void securedStreamRunsOnlyUnderItsLock() throws Exception {
         assertAlwaysLocked(Map.of(Outer.SECURED, Secured.class), Kind.MONO);
+    }
+
+    static class Retried {
+        @OuterAdvice.Twice
+        @Transactional("jdbc")
+        @Attempts.Fenced
+        public String blocking(Attempts work) {
+            return work.fenced();
+        }
+    }
+
+    @Test
+    void retryInsideTheLockKeepsItsFence() throws Exception {
+        assertLockedWithAdviceInside(Map.of(Outer.TWICE, Retried.class), Kind.BLOCKING);
     }
 }

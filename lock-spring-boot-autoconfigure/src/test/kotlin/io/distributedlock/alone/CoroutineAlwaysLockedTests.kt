@@ -103,6 +103,14 @@ class CoroutineAlwaysLockedTests : AlwaysLockedTable() {
         override fun flow(work: Attempts) = super.flow(work)
     }
 
+    open class Detaching : Plain() {
+        @OuterAdvice.Detached
+        override suspend fun coroutine(work: Attempts) = super.coroutine(work)
+
+        @OuterAdvice.Detached
+        override fun flow(work: Attempts) = super.flow(work)
+    }
+
     open class Twice : Plain() {
         @OuterAdvice.Twice
         override suspend fun coroutine(work: Attempts) = super.coroutine(work)
@@ -131,5 +139,6 @@ class CoroutineAlwaysLockedTests : AlwaysLockedTable() {
             .filter { ofSpring7.isNotEmpty() || !it.needsSpring7() }
             .associateWith { all.getValue(it.name.replace("_", "")) }
         assertAlwaysLocked(beans, Kind.COROUTINE, Kind.FLOW)
+        assertLockedWithAdviceInside(beans, Kind.COROUTINE, Kind.FLOW)
     }
 }

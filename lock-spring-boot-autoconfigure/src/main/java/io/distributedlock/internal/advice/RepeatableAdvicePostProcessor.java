@@ -1,5 +1,6 @@
 package io.distributedlock.internal.advice;
 
+import io.distributedlock.aop.FenceInterceptor;
 import io.distributedlock.aop.LockInterceptor;
 import io.distributedlock.aop.LockPointcut;
 import java.lang.reflect.Method;
@@ -9,11 +10,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.PointcutAdvisor;
+import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.aspectj.AspectJPrecedenceInformation;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AdvisedSupport;
@@ -29,8 +33,9 @@ import org.springframework.cglib.proxy.Factory;
 import org.springframework.core.Ordered;
 
 /**
- * Lets advice outside the lock proceed more than once, as reactive method security does for each subscription. Spring's
- * invocation passes each interceptor only once, so a second attempt would go straight to the method. See ADR 0043.
+ * Lets the advice of a locked method proceed more than once, as reactive method security does for each subscription.
+ * Spring's invocation passes each interceptor only once, so a second attempt would go straight to the method, past the
+ * lock or the fence. See ADR 0043.
  */
 public final class RepeatableAdvicePostProcessor implements SmartInstantiationAwareBeanPostProcessor, Ordered {
 
@@ -126,15 +131,26 @@ public final class RepeatableAdvicePostProcessor implements SmartInstantiationAw
                 Advised proxy, Method method, @Nullable Class<?> beanClass) {
             List<Object> chain =
                     new ArrayList<>(original.getInterceptorsAndDynamicInterceptionAdvice(proxy, method, beanClass));
-            boolean isOutsideLock = false;
-            for (int i = chain.size() - 1; i >= 0; i--) {
-                Object advice = chain.get(i);
-                if (isOutsideLock && !(advice instanceof ExposeInvocationInterceptor)) {
-                    chain.set(i, RepeatableInvocation.around(advice, beanClass));
-                }
-                isOutsideLock |= advice instanceof LockInterceptor;
+            if (chain.stream().anyMatch(LockInterceptor.class::isInstance)) {
+                chain.replaceAll(
+                        advice -> needsNoHelp(advice) ? advice : RepeatableInvocation.around(advice, beanClass));
+                chain.add((MethodInterceptor) RepeatableChains::checkedMethod);
             }
             return chain;
+        }
+
+        private static boolean needsNoHelp(Object advice) {
+            return advice instanceof ExposeInvocationInterceptor
+                    || advice instanceof LockInterceptor
+                    || advice instanceof FenceInterceptor;
+        }
+
+        /** The lock leaves a check in the invocation, which has to run inside all other advice. */
+        private static @Nullable Object checkedMethod(MethodInvocation call) throws Throwable {
+            return ((ProxyMethodInvocation) call).getUserAttribute(LockInterceptor.class.getName())
+                            instanceof MethodInterceptor check
+                    ? check.invoke(call)
+                    : call.proceed();
         }
     }
 }

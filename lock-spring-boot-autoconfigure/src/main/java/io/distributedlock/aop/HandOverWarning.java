@@ -1,0 +1,64 @@
+package io.distributedlock.aop;
+
+import io.distributedlock.aop.declaration.CompletionType;
+import io.distributedlock.aop.declaration.LockedMethod;
+import java.util.Collections;
+import java.util.Set;
+import java.util.WeakHashMap;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.aop.ProxyMethodInvocation;
+
+/**
+ * Runs directly around a method, and warns if its locks were released before it ended. That happens if advice inside
+ * the lock hands the method to another thread and does not wait for it, like a home-made {@code @Async}.
+ */
+record HandOverWarning(LockedMethod locked, Leases leases) implements MethodInterceptor {
+
+    static final String FIX =
+            "Order the advice that changes the thread outside the lock, as with @Order(0) on an aspect";
+
+    private static final Logger log = LoggerFactory.getLogger(LockInterceptor.class);
+    private static final Set<LockedMethod> REPORTED =
+            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+    /**
+     * Leaves the check in the invocation, where {@code RepeatableAdvicePostProcessor} finds it on any thread.
+     *
+     * @param check {@code null} for an attempt that runs without its locks on purpose
+     */
+    static void attach(MethodInvocation call, @Nullable HandOverWarning check) {
+        if (call instanceof ProxyMethodInvocation proxied) {
+            proxied.setUserAttribute(LockInterceptor.class.getName(), check);
+        }
+    }
+
+    /** Warns once for each method. */
+    static void report(LockedMethod locked) {
+        if (REPORTED.add(locked)) {
+            log.warn("{} was handed to another thread, where its lock does not protect it. {}", locked, FIX);
+        }
+    }
+
+    @Override
+    public @Nullable Object invoke(MethodInvocation call) throws Throwable {
+        LockScope scope = LockScope.innermost();
+        LockScope own = scope != null && scope.locked().equals(locked) ? scope : null;
+        // With context propagation, the scope also reaches threads for which the call does not wait.
+        Runnable check = () -> {
+            if ((own == null || own.hasEnded()) && leases.all().stream().anyMatch(Leases::isClosed)) {
+                report(locked);
+            }
+        };
+        try {
+            Object result = call.proceed();
+            boolean isStream = locked.completion() == CompletionType.MONO || locked.completion() == CompletionType.FLUX;
+            return isStream && own == null ? ReactiveCall.beforeEnd(call.getMethod(), locked, result, check) : result;
+        } finally {
+            check.run();
+        }
+    }
+}

@@ -1,0 +1,260 @@
+package io.distributedlock.aop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.distributedlock.LockManager;
+import io.distributedlock.Locking;
+import io.distributedlock.annotation.DistributedLock;
+import io.distributedlock.annotation.Guarantee;
+import io.distributedlock.aop.declaration.StartupFailure;
+import io.distributedlock.fencing.Fence;
+import io.distributedlock.fencing.jdbc.JdbcFence;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.sql.DataSource;
+import org.aspectj.lang.ProceedingJoinPoint;
+import org.aspectj.lang.annotation.Around;
+import org.aspectj.lang.annotation.Aspect;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseBuilder;
+import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableAsync;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Advice that runs a method on another thread, or later. {@code AlwaysLockedTests} covers the other kinds of method. */
+@ExtendWith(OutputCaptureExtension.class)
+@ResourceLock(Resources.GLOBAL)
+class HandedOverTests {
+
+    private static final String WARNING = "was handed to another thread";
+    private static final Executor NEW_THREAD = task -> new Thread(task).start();
+
+    public static class Work {
+        final Semaphore started = new Semaphore(0);
+        final CompletableFuture<Void> mayEnd = new CompletableFuture<>();
+        final AtomicInteger ended = new AtomicInteger();
+        final List<List<String>> heldAtTheEnd = new CopyOnWriteArrayList<>();
+    }
+
+    public static class Reports extends Locking.LockProbe {
+        @DistributedLock("report")
+        public void send(Work work) {
+            work.started.release();
+            work.mayEnd.join();
+            work.heldAtTheEnd.add(held());
+        }
+    }
+
+    private static void proceed(ProceedingJoinPoint call) {
+        Work work = (Work) call.getArgs()[0];
+        try {
+            call.proceed();
+        } catch (Throwable thrown) {
+            throw new IllegalStateException(thrown);
+        }
+        work.ended.incrementAndGet();
+    }
+
+    /** Returns when the method has started, so that it still finds its lock then. */
+    @Aspect
+    static class InBackground {
+        @Around("execution(void *..HandedOverTests.Reports.send(..)) && args(work)")
+        public void around(ProceedingJoinPoint call, Work work) {
+            NEW_THREAD.execute(() -> proceed(call));
+            work.started.acquireUninterruptibly();
+        }
+    }
+
+    @Order(0)
+    @Aspect
+    static class OrderedInBackground extends InBackground {}
+
+    @Aspect
+    static class Awaited {
+        @Around("execution(void *..HandedOverTests.Reports.send(..))")
+        public void around(ProceedingJoinPoint call) {
+            CompletableFuture.runAsync(() -> proceed(call), NEW_THREAD).join();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nothing", "org.springframework.transaction"})
+    void methodThatOutlivesItsLockIsReportedOnce(String hiddenPackage, CapturedOutput log) {
+        Locking.application(Reports.class, InBackground.class)
+                .withClassLoader(new FilteredClassLoader(hiddenPackage))
+                .run(context -> {
+                    Work work = new Work();
+                    context.getBean(Reports.class).send(work);
+                    context.getBean(Reports.class).send(work);
+                    work.mayEnd.complete(null);
+
+                    await().until(() -> work.ended.get() == 2);
+                    assertThat(work.heldAtTheEnd).containsOnly(List.of());
+                    assertThat(log)
+                            .containsOnlyOnce("Reports.send(Work) " + WARNING)
+                            .contains("@Order(0)");
+                });
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {OrderedInBackground.class, Awaited.class})
+    void aspectWithAnOrderOrThatWaitsKeepsTheLock(Class<?> aspect, CapturedOutput log) {
+        Locking.application(Reports.class, aspect).run(context -> {
+            Work work = new Work();
+            work.mayEnd.complete(null);
+            context.getBean(Reports.class).send(work);
+
+            await().until(() -> work.ended.get() == 1);
+            assertThat(work.heldAtTheEnd).containsExactly(List.of("report"));
+            assertThat(log).doesNotContain(WARNING);
+        });
+    }
+
+    @EnableTransactionManagement
+    static class Database {
+        @Bean
+        DataSource database() {
+            return new EmbeddedDatabaseBuilder()
+                    .setType(EmbeddedDatabaseType.H2)
+                    .generateUniqueName(true)
+                    .addScript("io/distributedlock/fencing/jdbc/schema-h2.sql")
+                    .build();
+        }
+
+        @Bean
+        PlatformTransactionManager transactions(DataSource database) {
+            return new JdbcTransactionManager(database);
+        }
+
+        @Bean
+        Fence fence(DataSource database) {
+            return JdbcFence.builder(database).build();
+        }
+    }
+
+    @Aspect
+    static class AfterCommit {
+        @Around("execution(void *..HandedOverTests.Reports.send(..))")
+        public void around(ProceedingJoinPoint call) {
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCommit() {
+                    proceed(call);
+                }
+            });
+        }
+    }
+
+    @Test
+    void methodThatIsPostponedUntilTheCallersCommitKeepsTheLock(CapturedOutput log) {
+        Locking.application(Database.class, Reports.class, AfterCommit.class).run(context -> {
+            Work work = new Work();
+            work.mayEnd.complete(null);
+            new TransactionTemplate(context.getBean(PlatformTransactionManager.class))
+                    .executeWithoutResult(
+                            status -> context.getBean(Reports.class).send(work));
+
+            assertThat(work.heldAtTheEnd).containsExactly(List.of("report"));
+            assertThat(log).doesNotContain(WARNING);
+        });
+    }
+
+    static class Releasing extends Locking.LockProbe {
+        @DistributedLock("report")
+        public void send() {
+            locks.getObject().current().orElseThrow().close();
+        }
+    }
+
+    @Test
+    void methodThatReleasesItsOwnLockIsNotReported(CapturedOutput log) {
+        Locking.application(Releasing.class)
+                .run(context -> context.getBean(Releasing.class).send());
+
+        assertThat(log).doesNotContain(WARNING);
+    }
+
+    @EnableAsync(order = Ordered.HIGHEST_PRECEDENCE)
+    static class AsyncFirst {}
+
+    @EnableAsync
+    static class AsyncAsUsual {}
+
+    static class Mails extends Locking.LockProbe {
+        @Async
+        @DistributedLock("mails")
+        public void send(List<String> held) {
+            held.addAll(held());
+        }
+    }
+
+    static class Receipts extends Locking.LockProbe {
+        @Async
+        @DistributedLock("receipts")
+        public CompletableFuture<List<String>> send() {
+            return CompletableFuture.completedFuture(held());
+        }
+    }
+
+    static class Ledger {
+        @Async
+        @Transactional
+        @DistributedLock(name = "ledger", guarantee = Guarantee.CORRECTNESS)
+        public CompletableFuture<String> send() {
+            return CompletableFuture.completedFuture("booked");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {Mails.class, Ledger.class})
+    void asyncInsideTheLockFailsTheStartupIfTheMethodEscapes(Class<?> bean) {
+        Locking.application(AsyncFirst.class, Database.class, bean).run(context -> {
+            assertThat(StartupFailure.descriptionOf(context))
+                    .contains(bean.getName() + ".send(", "@Async runs inside the lock");
+            assertThat(context.getStartupFailure()).hasStackTraceContaining("Remove the order from @EnableAsync");
+        });
+    }
+
+    @Test
+    void asyncWithoutAnOrderKeepsTheLockAndTheFence() {
+        Locking.application(AsyncAsUsual.class, Database.class, Mails.class, Ledger.class)
+                .run(context -> {
+                    List<String> held = new CopyOnWriteArrayList<>();
+                    context.getBean(Mails.class).send(held);
+
+                    await().untilAsserted(() -> assertThat(held).containsExactly("mails"));
+                    assertThat(context.getBean(Ledger.class).send().join()).isEqualTo("booked");
+                });
+    }
+
+    @Test
+    void asyncInsideTheLockStartsIfTheLockWaitsForItsFuture() {
+        Locking.application(AsyncFirst.class, Receipts.class).run(context -> {
+            assertThat(context.getBean(Receipts.class).send().join()).containsExactly("receipts");
+            assertThat(context.getBean(LockManager.class).held()).isEmpty();
+        });
+    }
+}
