@@ -97,10 +97,9 @@ final class SessionSettings {
      */
     boolean disableScans() throws SQLException {
         try {
-            setInPostgres("enable_seqscan", "off");
-            setInPostgres("enable_sort", "off"); // the cleanup must follow the index
-            // An unavoidable scan, as in a trigger, now looks so expensive that it would be compiled each time.
-            setInPostgres("jit", "off");
+            for (String setting : Planning.SETTINGS) {
+                setInPostgres(setting, "off");
+            }
             return true;
         } catch (SQLException e) {
             if (SqlFailures.isUnreachable(e)) {
