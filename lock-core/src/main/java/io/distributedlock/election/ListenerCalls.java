@@ -59,9 +59,9 @@ final class ListenerCalls {
         Future<?> interrupt = delays.after(GRANTED_TIMEOUT, () -> interruptGranted(leadership));
         Future<?> timeout = delays.after(TIMEOUT, () -> {
             log.warn(
-                    "A leadership listener for role '{}' has not returned"
-                            + " within {} of the end of the leadership, so its work may"
-                            + " overlap with the next leader's. Further events of this role wait until it returns",
+                    "A leadership listener for role '{}' has not returned within {} of the end of the leadership,"
+                            + " so its work may overlap with the next leader's."
+                            + " Further events of this role wait until it returns",
                     role,
                     Durations.format(TIMEOUT));
             stopped.complete(false);

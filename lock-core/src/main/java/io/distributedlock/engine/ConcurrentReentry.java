@@ -42,10 +42,10 @@ final class ConcurrentReentry {
                 && warned.size() < MAX_NAMES
                 && warned.add(Objects.requireNonNullElse(held.template(), held.name()))) {
             log.warn(
-                    "Lock '{}' does not exclude the threads {} and {} from each other: both have re-entered it, because"
-                            + " the context of its holder was propagated to them. Run these tasks one after another,"
-                            + " give them a lock with another name, or start them on an executor that does not"
-                            + " propagate the context",
+                    "Lock '{}' does not exclude the threads {} and {} from each other:"
+                            + " both have re-entered it, because the context of its holder was propagated to them."
+                            + " Run these tasks one after another, give them a lock with another name,"
+                            + " or start them on an executor that does not propagate the context",
                     held.name(),
                     other.thread().getName(),
                     thread.getName());

@@ -150,8 +150,8 @@ final class LockExceptions {
     LockBackendException groupTooSlow(String name, int acquired, int count, Duration waitTime) {
         return new LockBackendException(
                 name,
-                ("Could not acquire lock '%s': %s granted only %s of the call's"
-                                + " %s locks within the waitTime of %s plus the reply timeout of %s."
+                ("Could not acquire lock '%s': %s granted only %s of the call's %s locks within the waitTime"
+                                + " of %s plus the reply timeout of %s."
                                 + " Raise the waitTime, or request fewer locks in one call")
                         .formatted(
                                 name,
@@ -182,8 +182,8 @@ final class LockExceptions {
     LockBackendException lostBeforeDelivery(ActiveLease.Loss loss, Duration waitTime) {
         return new LockBackendException(
                 loss.name(),
-                ("Could not acquire lock '%s': it was granted, but lost (%s) before the work could"
-                                + " start, and the waitTime of %s has elapsed. Retry the call, or raise the waitTime%s")
+                ("Could not acquire lock '%s': it was granted, but lost (%s) before the work could start,"
+                                + " and the waitTime of %s has elapsed. Retry the call, or raise the waitTime%s")
                         .formatted(loss.name(), loss.reason(), Durations.format(waitTime), lastRenewal(loss)),
                 loss.renewalError());
     }

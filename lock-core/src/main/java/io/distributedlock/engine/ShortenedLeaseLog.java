@@ -41,8 +41,8 @@ final class ShortenedLeaseLog {
         String name = template == null ? "(undeclared)" : template;
         if (logged.size() < MAX_NAMES && logged.putIfAbsent(name, true) == null) {
             log.info(
-                    "Lock '{}' has a lease of {} instead of {}, because locks in {} live as long as its"
-                            + " session. Raise the session timeout for a longer lease.",
+                    "Lock '{}' has a lease of {} instead of {}, because locks in {} live as long as its session."
+                            + " Raise the session timeout for a longer lease.",
                     name,
                     Durations.approximately(granted),
                     Durations.format(request.leaseTime()),

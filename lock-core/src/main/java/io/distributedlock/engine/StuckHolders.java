@@ -101,9 +101,9 @@ final class StuckHolders {
         Duration held = oldest == null ? null : startWarning(request, oldest);
         if (oldest != null && held != null) {
             log.warn(
-                    "Calls time out behind lock '{}', whose holder may be stuck:"
-                            + " it has been {}, for at least {}. Check that thread, or"
-                            + " /actuator/locks/{name} on its instance. Set a maxHoldTime to end such holds",
+                    "Calls time out behind lock '{}', whose holder may be stuck: it has been {}, for at least {}."
+                            + " Check that thread, or /actuator/locks/{name} on its instance."
+                            + " Set a maxHoldTime to end such holds",
                     lock.name(),
                     LockExceptions.heldBy(oldest),
                     Durations.approximately(held));

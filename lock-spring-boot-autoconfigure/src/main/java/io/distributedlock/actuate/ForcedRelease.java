@@ -20,8 +20,8 @@ public final class ForcedRelease {
 
     private static final String HOLDER = "forced-release";
     private static final String BLOCKED =
-            "A transaction that has entered it is still open, probably that of the former holder, and"
-                    + " fenced calls fail until it ends. End its session in the database, or stop its instance";
+            "A transaction that has entered it is still open, probably that of the former holder,"
+                    + " and fenced calls fail until it ends. End its session in the database, or stop its instance";
     private static final String FAILED = "The former holder is fenced off only once the next holder has entered";
     private static final Set<String> LOCK_TIMEOUTS = Set.of(
             "org.springframework.dao.QueryTimeoutException",

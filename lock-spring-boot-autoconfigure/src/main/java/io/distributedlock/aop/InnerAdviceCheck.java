@@ -61,8 +61,9 @@ final class InnerAdviceCheck {
                 && inner.getAdvice() instanceof CacheInterceptor cache
                 && subscribesItself(cache.getCacheOperationSource(), locked, type)) {
             log.warn(
-                    "{} keeps working without its lock if its caller cancels, because the cache inside the lock subscribes to it"
-                            + " too. Put the cache outside the lock, with @EnableCaching(order = 0)",
+                    "{} keeps working without its lock if its caller cancels,"
+                            + " because the cache inside the lock subscribes to it too."
+                            + " Put the cache outside the lock, with @EnableCaching(order = 0)",
                     locked);
         }
     }

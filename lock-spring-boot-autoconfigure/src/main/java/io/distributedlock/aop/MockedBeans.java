@@ -52,9 +52,9 @@ public final class MockedBeans {
     static <T> T requireStubbed(@Nullable T result, String method) {
         if (result == null) {
             throw new IllegalStateException(
-                    ("The LockManager returned null instead of a lock, and the method was not run. If it is a mock,"
-                                    + " remove it and set lock.backend=memory, or stub it with"
-                                    + " given(locks.%s(any())).willReturn(…)")
+                    ("The LockManager returned null instead of a lock, and the method was not run."
+                                    + " If it is a mock, remove it and set lock.backend=memory,"
+                                    + " or stub it with given(locks.%s(any())).willReturn(…)")
                             .formatted(method));
         }
         return result;

@@ -14,11 +14,11 @@ final class SpringNoteTransactions implements NoteTransactions {
     @Override
     public boolean mustWait(Lease lease) {
         if (ReactiveTransactionRegistry.involves(lease.holder(), lease.fencingToken())) {
-            throw new IllegalStateException(
-                    ("Cannot leave a note of lock '%s' while a reactive transaction is open: the note"
-                                    + " would survive a rollback. Call leaveNote after the transaction has completed,"
-                                    + " for example in then(...) or after the transactional suspend function has returned")
-                            .formatted(lease.name()));
+            throw new IllegalStateException(("Cannot leave a note of lock '%s' while a reactive transaction is open:"
+                            + " the note would survive a rollback."
+                            + " Call leaveNote after the transaction has completed, for example in then(...)"
+                            + " or after the transactional suspend function has returned")
+                    .formatted(lease.name()));
         }
         return isActive();
     }

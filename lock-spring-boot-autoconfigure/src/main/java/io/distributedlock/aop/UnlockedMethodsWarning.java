@@ -27,9 +27,9 @@ final class UnlockedMethodsWarning implements ApplicationListener<ContextRefresh
             List<String> unlocked = unlocked(beans);
             if (!unlocked.isEmpty()) {
                 log.warn(
-                        "The locked methods of {} run without their locks, because this application context has no"
-                                + " LockAutoConfiguration. In a test, add"
-                                + " @ImportAutoConfiguration({LockAutoConfiguration.class,"
+                        "The locked methods of {} run without their locks,"
+                                + " because this application context has no LockAutoConfiguration."
+                                + " In a test, add @ImportAutoConfiguration({LockAutoConfiguration.class,"
                                 + " LockSliceAutoConfiguration.class})",
                         unlocked);
             }

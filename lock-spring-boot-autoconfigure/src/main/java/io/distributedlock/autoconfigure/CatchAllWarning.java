@@ -20,11 +20,11 @@ record CatchAllWarning(ApplicationContext context) implements SmartInitializingS
             catchAll()
                     .ifPresent(handler -> LoggerFactory.getLogger(CatchAllWarning.class)
                             .warn(
-                                    "{}.{} handles all exceptions, so it also replaces the statuses"
-                                            + " 409 for a taken lock and 503 for an unavailable store."
-                                            + " To keep them, add to that class:"
+                                    "{}.{} handles all exceptions,"
+                                            + " so it also replaces the statuses 409 for a taken lock"
+                                            + " and 503 for an unavailable store. To keep them, add to that class:"
                                             + " @ExceptionHandler(LockException.class) ResponseEntity<?>"
-                                            + " onLockException(LockException e)" + " { return LockResponses.of(e); }",
+                                            + " onLockException(LockException e) { return LockResponses.of(e); }",
                                     handler.getDeclaringClass().getSimpleName(),
                                     handler.getName()));
         }

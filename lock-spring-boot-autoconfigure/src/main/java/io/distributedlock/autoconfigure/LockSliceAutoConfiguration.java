@@ -34,8 +34,8 @@ public final class LockSliceAutoConfiguration {
             LoggerFactory.getLogger(LockSliceAutoConfiguration.class)
                     .warn(
                             "This test slice ignores lock.backend={}, and keeps locks in memory."
-                                    + " To use that store, import its auto-configuration," + " as"
-                                    + " in @ImportAutoConfiguration(RedisLockAutoConfiguration.class)."
+                                    + " To use that store, import its auto-configuration,"
+                                    + " as in @ImportAutoConfiguration(RedisLockAutoConfiguration.class)."
                                     + " To hide this warning, set lock.backend=memory in the test",
                             backend);
         }

@@ -49,8 +49,9 @@ final class PlainCheck {
         this.row = row;
         this.table = table;
         this.fixClock = "Set lock.jdbc.dialect to a query that returns the current time in UTC";
-        this.fixTable = ("Create table '%s' with %s, which is on the classpath, or set"
-                        + " lock.jdbc.initialize-schema=always. The user needs select, insert, update and delete")
+        this.fixTable = ("Create table '%s' with %s,"
+                        + " which is on the classpath, or set lock.jdbc.initialize-schema=always."
+                        + " The user needs select, insert, update and delete")
                 .formatted(table.name(), table.script());
     }
 

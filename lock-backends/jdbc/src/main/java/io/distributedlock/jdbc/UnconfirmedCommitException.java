@@ -19,8 +19,8 @@ final class UnconfirmedCommitException extends SQLException {
                 mayAwaitStandby
                         ? "The database did not confirm a commit."
                                 + " If it uses synchronous replication, its standby may be unavailable:"
-                                + " restore the standby, or remove it from the replication"
-                                + " settings (synchronous_standby_names in PostgreSQL)"
+                                + " restore the standby, or remove it from the replication settings"
+                                + " (synchronous_standby_names in PostgreSQL)"
                         : "The database did not reply to a write in time."
                                 + " Check its load, and whether a firewall or proxy drops connections",
                 STATE,

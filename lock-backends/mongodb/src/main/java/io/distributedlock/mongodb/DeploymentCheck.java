@@ -25,8 +25,8 @@ final class DeploymentCheck {
      */
     private static final int ELECTION_TIMEOUTS_PER_LEASE = 6;
 
-    private static final String NEEDS_ROLE = ". This assumes MongoDB's defaults and no hidden members: reading the"
-            + " configuration needs the role clusterMonitor";
+    private static final String NEEDS_ROLE = ". This assumes MongoDB's defaults and no hidden members:"
+            + " reading the configuration needs the role clusterMonitor";
 
     private final MongoClient client;
     private final @Nullable Duration leaseTime;
@@ -80,8 +80,8 @@ final class DeploymentCheck {
             shortLease(leaseTime, ReplicaSet.DEFAULT_ELECTION_TIMEOUT)
                     .ifPresent(finding -> findings.add(finding + ". This assumes MongoDB's defaults for the shards"));
         } else {
-            findings.add("MongoDB runs as a single server, which cannot notify clients, so calls wait up to 400 ms"
-                    + " longer for a lock. Run it as a replica set; one member is enough");
+            findings.add("MongoDB runs as a single server, which cannot notify clients,"
+                    + " so calls wait up to 400 ms longer for a lock. Run it as a replica set; one member is enough");
         }
         return findings;
     }
@@ -89,17 +89,18 @@ final class DeploymentCheck {
     private static List<String> findings(ReplicaSet set, @Nullable Duration leaseTime) {
         List<String> findings = new ArrayList<>();
         if (!set.journaled()) {
-            findings.add("the replica set confirms writes before they are on disk, so a power failure can lose the"
-                    + " latest locks. Set its writeConcernMajorityJournalDefault to true");
+            findings.add("the replica set confirms writes before they are on disk,"
+                    + " so a power failure can lose the latest locks."
+                    + " Set its writeConcernMajorityJournalDefault to true");
         }
         if (set.voters() <= 1) {
             return findings; // no failover is expected
         }
         String caveat = set.assumed() ? NEEDS_ROLE : "";
         if (!set.survivesTheLossOfAMember()) {
-            findings.add(("the failure of one member can stop all locks: the replica set has %s voting members, %s of"
-                            + " them with current data. Use at least three that hold data, and no arbiter or"
-                            + " delayed member that votes%s")
+            findings.add(("the failure of one member can stop all locks:"
+                            + " the replica set has %s voting members, %s of them with current data."
+                            + " Use at least three that hold data, and no arbiter or delayed member that votes%s")
                     .formatted(set.voters(), set.upToDate(), caveat));
         }
         shortLease(leaseTime, set.electionTimeout()).ifPresent(finding -> findings.add(finding + caveat));
@@ -111,8 +112,8 @@ final class DeploymentCheck {
         if (leaseTime == null || leaseTime.compareTo(needed) >= 0) {
             return Optional.empty();
         }
-        return Optional.of(("held locks can be lost when the primary fails: the lease time is %s, and an election"
-                        + " starts only after %s. Set lock.lease-time=%s")
+        return Optional.of(("held locks can be lost when the primary fails:"
+                        + " the lease time is %s, and an election starts only after %s. Set lock.lease-time=%s")
                 .formatted(Durations.format(leaseTime), Durations.format(electionTimeout), Durations.format(needed)));
     }
 }

@@ -65,15 +65,14 @@ record Session(
         if (claim.lockDelay().isZero() || claim.lockDelay().compareTo(longest) <= 0) {
             return size.add(connection.sessionId(), node);
         }
-        return new IOException(
-                ("Lock '%s' has a lock-delay of %s, but ZooKeeper at %s has a session timeout of %s, which"
-                                + " leaves at most %s; shorten the delay, or raise the timeout, which the server's"
-                                + " maxSessionTimeout limits")
-                        .formatted(
-                                claim.name(),
-                                Durations.format(claim.lockDelay()),
-                                connection.address(),
-                                Durations.format(connection.sessionTimeout()),
-                                Durations.format(longest)));
+        return new IOException(("Lock '%s' has a lock-delay of %s, but ZooKeeper at %s has a session timeout of %s,"
+                        + " which leaves at most %s; shorten the delay, or raise the timeout,"
+                        + " which the server's maxSessionTimeout limits")
+                .formatted(
+                        claim.name(),
+                        Durations.format(claim.lockDelay()),
+                        connection.address(),
+                        Durations.format(connection.sessionTimeout()),
+                        Durations.format(longest)));
     }
 }

@@ -49,8 +49,8 @@ final class SessionSize {
         }
         if (bytes + sizeOf(node) > maxBuffer / 2) {
             return new IOException(
-                    ("This instance holds or waits for %s locks, and ZooKeeper needs %s bytes to end such a"
-                                    + " session; more than half of %s=%s could keep its servers from restarting."
+                    ("This instance holds or waits for %s locks, and ZooKeeper needs %s bytes to end such a session;"
+                                    + " more than half of %s=%s could keep its servers from restarting."
                                     + " Use fewer locks at a time, or raise -D%s on all servers and clients")
                             .formatted(
                                     nodes.size(), bytes, ZKConfig.JUTE_MAXBUFFER, maxBuffer, ZKConfig.JUTE_MAXBUFFER));

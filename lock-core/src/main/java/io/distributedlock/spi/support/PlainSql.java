@@ -69,8 +69,8 @@ public record PlainSql(String name, @Nullable String detectedAs, String clock, i
                 .filter(known -> known.name.equalsIgnoreCase(value))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        ("'%s' is not a dialect. Use one of %s, or a query for the database's"
-                                        + " time in UTC. PostgreSQL, MariaDB, MySQL and H2 need none")
+                        ("'%s' is not a dialect. Use one of %s, or a query for the database's time in UTC."
+                                        + " PostgreSQL, MariaDB, MySQL and H2 need none")
                                 .formatted(
                                         Printable.of(dialect),
                                         KNOWN.stream().map(PlainSql::name).collect(Collectors.joining(", ")))));
@@ -165,8 +165,8 @@ public record PlainSql(String name, @Nullable String detectedAs, String clock, i
     public static int counted(int rows) {
         if (rows < 0) {
             throw new IllegalStateException("The database does not report how many rows a statement has changed,"
-                    + " as SQL Server with NOCOUNT. Set spring.datasource.hikari.connection-init-sql=set"
-                    + " nocount off, or the init SQL of your pool");
+                    + " as SQL Server with NOCOUNT. Set spring.datasource.hikari.connection-init-sql=set nocount off,"
+                    + " or the init SQL of your pool");
         }
         return rows;
     }

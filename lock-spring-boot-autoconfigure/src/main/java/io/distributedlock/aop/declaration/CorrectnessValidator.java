@@ -61,13 +61,13 @@ final class CorrectnessValidator {
             throw invalid(
                     "guarantee = CORRECTNESS enters a fence in a transaction, and org.springframework:spring-tx is not"
                             + " on the classpath",
-                    "Add spring-boot-starter-jdbc or -data-jpa, or set fencing = MANUAL and enter a Fence in the"
-                            + " method");
+                    "Add spring-boot-starter-jdbc or -data-jpa,"
+                            + " or set fencing = MANUAL and enter a Fence in the method");
         }
         if (isRepository(method.getDeclaringClass())) {
             throw invalid(
-                    "a Spring Data repository begins its transaction inside its own proxy, where no fence can be"
-                            + " entered",
+                    "a Spring Data repository begins its transaction inside its own proxy,"
+                            + " where no fence can be entered",
                     "Lock the service method that calls the repository");
         }
     }

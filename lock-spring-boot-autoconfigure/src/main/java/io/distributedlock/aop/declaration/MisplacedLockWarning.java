@@ -23,10 +23,10 @@ final class MisplacedLockWarning {
     void check(Method locked, Class<?> targetClass) {
         if (AnnotatedElementUtils.hasAnnotation(locked, Bean.class)) {
             log.warn(
-                    "The lock on the @Bean method {} covers only the creation of the bean. What the bean does later runs"
-                            + " without it, and an instance that does not get"
-                            + " it may fail to start. Move the annotation to a"
-                            + " public method of the bean's class, or of a bean that it calls",
+                    "The lock on the @Bean method {} covers only the creation of the bean."
+                            + " What the bean does later runs without it,"
+                            + " and an instance that does not get it may fail to start."
+                            + " Move the annotation to a public method of the bean's class, or of a bean that it calls",
                     InvalidLockException.describe(locked));
         }
         ResolvableType result = ResolvableType.forMethodReturnType(locked, targetClass);
@@ -61,9 +61,9 @@ final class MisplacedLockWarning {
                 && methods.noneMatch(method -> hasLockOfClass(method, type))
                 && reported.add(type)) {
             log.warn(
-                    "The lock on the class {} covers no method: it applies only to the public methods that the class or a"
-                            + " subclass declares, and that have no lock of their own. Annotate the method that other beans"
-                            + " call, and override it first if it is inherited",
+                    "The lock on the class {} covers no method: it applies only to the public methods that the class"
+                            + " or a subclass declares, and that have no lock of their own."
+                            + " Annotate the method that other beans call, and override it first if it is inherited",
                     type.getName());
         }
     }

@@ -65,8 +65,8 @@ record PlainMarks(JdbcTemplate jdbc, String table) {
         String holder = PlainSql.keyOf(token.holder());
         long value = token.value();
         return change(
-                        ("update %s set token = ?, holder = ?, touched = ? where"
-                                        + " id = ? and (token < ? or (token = ? and holder = ?))")
+                        ("update %s set token = ?, holder = ?, touched = ? where id = ? and (token < ? or (token = ?"
+                                        + " and holder = ?))")
                                 .formatted(table),
                         value,
                         holder,

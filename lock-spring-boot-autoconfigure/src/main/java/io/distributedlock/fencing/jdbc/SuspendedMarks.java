@@ -19,8 +19,8 @@ final class SuspendedMarks {
 
     static void check(JdbcMarks marks, String resource) {
         if (SUSPENDED.get().contains(new Mark(marks, resource))) {
-            throw new IllegalStateException(("A transaction of this thread has entered the fence of resource"
-                            + " '%s' and is suspended (REQUIRES_NEW, NOT_SUPPORTED)."
+            throw new IllegalStateException(("A transaction of this thread has entered the fence of resource '%s'"
+                            + " and is suspended (REQUIRES_NEW, NOT_SUPPORTED)."
                             + " A second transaction would wait for it forever. Do both in one transaction")
                     .formatted(resource));
         }

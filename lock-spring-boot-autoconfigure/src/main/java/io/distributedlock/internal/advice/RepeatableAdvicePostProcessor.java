@@ -115,8 +115,8 @@ public final class RepeatableAdvicePostProcessor implements SmartInstantiationAw
         if (isAtRisk && reported.add(name)) {
             log.warn(
                     "The methods of bean '{}' ({}) run without their locks if advice outside the lock proceeds twice,"
-                            + " as for a retry or a second subscription, because its proxy is {}. Use Spring's default"
-                            + " proxies, or move that advice to a calling bean.",
+                            + " as for a retry or a second subscription, because its proxy is {}."
+                            + " Use Spring's default proxies, or move that advice to a calling bean.",
                     name,
                     AopUtils.getTargetClass(proxy).getName(),
                     proxy.isFrozen() ? "frozen" : "of an unknown kind");

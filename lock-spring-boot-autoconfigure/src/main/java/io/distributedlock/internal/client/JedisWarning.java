@@ -40,9 +40,9 @@ public final class JedisWarning {
             return Optional.empty();
         }
         return Optional.of("The application's RedisConnectionFactory uses Lettuce although Jedis is on the classpath:"
-                + " the lock starter brings Lettuce, and Spring Boot prefers it. Properties and customizers for Jedis"
-                + " have no effect. To keep Jedis, set spring.data.redis.client-type=jedis. To use Lettuce without"
-                + " this warning, set it to lettuce");
+                + " the lock starter brings Lettuce, and Spring Boot prefers it."
+                + " Properties and customizers for Jedis have no effect. To keep Jedis,"
+                + " set spring.data.redis.client-type=jedis. To use Lettuce without this warning, set it to lettuce");
     }
 
     /** Spring Boot needs both classes to configure Jedis. */

@@ -37,9 +37,9 @@ public final class LockClientCheck implements SmartInitializingSingleton {
             Class<?> type = beans.getType(name, false);
             if (type != null && beans.findAnnotationOnBean(name, LockClient.class, false) != null && !isClient(type)) {
                 log.warn(
-                        "@LockClient on the bean '{}' has no effect, because locks cannot use a {}. Move it to a"
-                                + " DataSource, a Redis connection factory, a Lettuce or Redisson client, a blocking"
-                                + " MongoClient, a CuratorFramework or a jetcd Client",
+                        "@LockClient on the bean '{}' has no effect, because locks cannot use a {}."
+                                + " Move it to a DataSource, a Redis connection factory, a Lettuce or Redisson client,"
+                                + " a blocking MongoClient, a CuratorFramework or a jetcd Client",
                         name,
                         ClassUtils.getUserClass(type).getName());
             }

@@ -24,8 +24,8 @@ public record MongoDbLockTarget(MongoClient client, String database, String sett
     /** The name of Spring Boot's client bean. */
     public static final String BOOT_CLIENT = "mongo";
 
-    static final String DECLARE_A_CLIENT = "Declare a com.mongodb.client.MongoClient with the application's settings as"
-            + " a bean with @LockClient, and set lock.mongodb.database";
+    static final String DECLARE_A_CLIENT = "Declare a com.mongodb.client.MongoClient with the application's settings"
+            + " as a bean with @LockClient, and set lock.mongodb.database";
 
     /**
      * Chooses the client and the database.
@@ -73,8 +73,8 @@ public record MongoDbLockTarget(MongoClient client, String database, String sett
                 SpringDataMongo.BLOCKING.read(bean).orElse(null);
         if (connection == null || !connection.fixed() || !(connection.client() instanceof MongoClient client)) {
             throw new InvalidLockConfigurationException(
-                    ("The locks cannot use the bean '%s': only a plain SimpleMongoClientDatabaseFactory is known to"
-                                    + " use the same server and database for every call")
+                    ("The locks cannot use the bean '%s': only a plain SimpleMongoClientDatabaseFactory is known"
+                                    + " to use the same server and database for every call")
                             .formatted(name),
                     DECLARE_A_CLIENT);
         }

@@ -26,8 +26,8 @@ public final class MongoDbMismatchWarning implements SmartInitializingSingleton 
     /** The name of Spring Boot's bean, which has the same settings as its blocking client. */
     private static final String BOOT_REACTIVE_CLIENT = "reactiveStreamsMongoClient";
 
-    private static final String MOVING = "Instances with locks in different places do not exclude each other: stop all"
-            + " instances before you move the locks";
+    private static final String MOVING = "Instances with locks in different places do not exclude each other:"
+            + " stop all instances before you move the locks";
 
     private final MongoDbLockTarget locks;
     private final boolean databaseIsSet;
@@ -61,8 +61,9 @@ public final class MongoDbMismatchWarning implements SmartInitializingSingleton 
         if (otherClient.isPresent() && !isClientMarked()) {
             refuseDefaultAddressOnBoot3(otherClient.get());
             log.warn(
-                    "Locks connect to {} as configured by {}, but the bean '{}' has another client, whose address, TLS"
-                            + " settings and credentials do not apply to them. {} (now '{}'; the bean uses '{}'). {}",
+                    "Locks connect to {} as configured by {}, but the bean '{}' has another client,"
+                            + " whose address, TLS settings and credentials do not apply to them."
+                            + " {} (now '{}'; the bean uses '{}'). {}",
                     locks.client().getClusterDescription().getClusterSettings().getHosts(),
                     locks.setting(),
                     otherClient.get().bean(),

@@ -129,9 +129,10 @@ final class PinnedDatabase extends AbstractDataSource {
 
     private synchronized void refuse(Version version, String from, String to) {
         if (!isRefused(version)) {
-            String message = ("The DataSource '%s' has changed from %s to %s. Locks in two databases would not exclude"
-                            + " each other, so held locks stay where they are, and this instance acquires no more. Undo"
-                            + " the change, or stop all instances and start them with the new database")
+            String message = ("The DataSource '%s' has changed from %s to %s."
+                            + " Locks in two databases would not exclude each other, so held locks stay where they are,"
+                            + " and this instance acquires no more."
+                            + " Undo the change, or stop all instances and start them with the new database")
                     .formatted(version.database().beanName(), from, to);
             move = new Move(version, message);
             log.error("{}", message);

@@ -48,8 +48,8 @@ public final class PinnedDatabaseBackend extends ForwardingLockBackend {
         } catch (SQLException | RuntimeException e) {
             if (!failing && !poller.isShutdown()) {
                 log.warn(
-                        "Connecting with the changed settings of the DataSource failed; the locks keep their open"
-                                + " connections until a retry succeeds: {}",
+                        "Connecting with the changed settings of the DataSource failed;"
+                                + " the locks keep their open connections until a retry succeeds: {}",
                         Causes.root(e).toString());
             }
             failing = true;

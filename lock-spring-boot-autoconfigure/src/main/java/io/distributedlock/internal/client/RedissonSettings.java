@@ -134,8 +134,8 @@ public final class RedissonSettings {
                     .ifPresent(name -> {
                         throw refused(
                                 "its own " + name,
-                                "Define a Lettuce RedisClient bean with the same"
-                                        + " TLS settings, and mark it with @LockClient");
+                                "Define a Lettuce RedisClient bean with the same TLS settings,"
+                                        + " and mark it with @LockClient");
                     });
             uri.setVerifyPeer(verification());
         }
@@ -206,9 +206,8 @@ public final class RedissonSettings {
         if (custom("NameMapper") != null) {
             log.warn(
                     "The Redisson client '{}' has a NameMapper, which does not apply to the locks:"
-                            + " all environments on this Redis share"
-                            + " those of the namespace '{}'. To separate them,"
-                            + " give each its own lock.namespace while no instance is running,"
+                            + " all environments on this Redis share those of the namespace '{}'."
+                            + " To separate them, give each its own lock.namespace while no instance is running,"
                             + " because that renames the locks. To keep sharing them, add lock.namespace={}",
                     bean,
                     namespace,

@@ -30,13 +30,13 @@ final class ActiveRuns {
      */
     Run begin(
             JobSpec job,
-            LocalJob runner,
+            LocalJob local,
             JobBody body,
             Lease lease,
             @Nullable JobState before,
             Instant due,
             Instant began) {
-        Run run = new Run(job, runner, body, lease, before, due, began);
+        Run run = new Run(job, local, body, lease, before, due, began);
         all.add(run);
         return run;
     }
@@ -70,7 +70,7 @@ final class ActiveRuns {
 
         private final Thread thread = Thread.currentThread();
         private final JobSpec job;
-        private final LocalJob runner;
+        private final LocalJob local;
         private final JobBody body;
         private final Lease lease;
         private final @Nullable JobState before;
@@ -82,14 +82,14 @@ final class ActiveRuns {
 
         private Run(
                 JobSpec job,
-                LocalJob runner,
+                LocalJob local,
                 JobBody body,
                 Lease lease,
                 @Nullable JobState before,
                 Instant due,
                 Instant began) {
             this.job = job;
-            this.runner = runner;
+            this.local = local;
             this.body = body;
             this.lease = lease;
             this.before = before;
@@ -100,7 +100,7 @@ final class ActiveRuns {
         /** Records the outcome. A run that has closed its context revises it only if its lock has outlived that. */
         void end(Outcome outcome) {
             if (!hasEnded || lease.isHeld()) {
-                Instant ended = runner.now();
+                Instant ended = local.now();
                 JobState known = before == null ? JobRecords.readAfterRun(job, lease, due, ended) : before;
                 boolean isRecorded =
                         known != null && JobRecords.end(job, lease, known, outcome, due, began, ended, timer);

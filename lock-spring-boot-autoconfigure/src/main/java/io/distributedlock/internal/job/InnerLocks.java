@@ -22,8 +22,8 @@ final class InnerLocks {
      * Whether such locks may exist. A graceful shutdown releases them, and does not count as an attempt. An attempt of
      * this instance has released them too.
      */
-    static boolean mayRemain(JobState state, LocalJob runner) {
-        LocalJob.OwnRun own = runner.lastRun().get();
+    static boolean mayRemain(JobState state, LocalJob local) {
+        LocalJob.OwnRun own = local.lastRun().get();
         return state.attempts() > 0 && (own == null || own.token() != state.openToken());
     }
 

@@ -70,10 +70,10 @@ final class PendingDueTimes {
      *
      * @throws RecordUnavailable if the store does not reply
      */
-    void removeSettled(LocalJob runner, Lease lease) {
-        JobState state = JobRecords.readEnd(job, lease, runner.now());
+    void removeSettled(LocalJob local, Lease lease) {
+        JobState state = JobRecords.readEnd(job, lease, local.now());
         Due oldest = first();
-        times.removeIf(due -> SkipPolicy.skips(job, runner, state, due, true, false));
+        times.removeIf(due -> SkipPolicy.skips(job, local, state, due, true, false));
         // Other instances settle a newer due time in each period, which must not shorten the wait for an older one.
         if (!times.contains(oldest)) {
             wait = FIRST_WAIT;
@@ -87,11 +87,11 @@ final class PendingDueTimes {
      * @return {@code false} if there is no such run
      * @throws RecordUnavailable if the current records cannot be read
      */
-    boolean recordEndedRun(LocalJob runner, Lease lease, JobTimer timer) {
+    boolean recordEndedRun(LocalJob local, Lease lease, JobTimer timer) {
         for (Due due : times) {
             Due.End end = due.unrecorded();
             if (end != null) {
-                JobState state = JobRecords.read(job, lease, runner.now());
+                JobState state = JobRecords.read(job, lease, local.now());
                 JobRecords.end(job, lease, state, end.outcome(), due.time(), end.began(), end.ended(), timer);
                 return times.remove(due);
             }

@@ -51,10 +51,10 @@ final class SharedLockWarning {
                 .filter(other -> (other.isExclusive || job.isExclusive) && (other.givesUp || job.givesUp))
                 .findFirst()
                 .ifPresent(other -> log.warn(
-                        "The jobs {} and {} have the same lock '{}', so a run of one can be skipped while the other holds"
-                                + " it. Give each its own name."
-                                + " If they must not overlap, use @ScheduledLock(takeOver = true) on"
-                                + " both: the second then waits",
+                        "The jobs {} and {} have the same lock '{}',"
+                                + " so a run of one can be skipped while the other holds it. Give each its own name."
+                                + " If they must not overlap, use @ScheduledLock(takeOver = true) on both:"
+                                + " the second then waits",
                         other.name,
                         job.name,
                         Printable.of(lock.name)));

@@ -19,13 +19,13 @@ final class SkipPolicy {
      *
      * @param hasWaited whether the firing found the lock held
      */
-    static boolean skips(JobSpec job, LocalJob runner, JobState state, Due due, boolean hasWaited, boolean isRetry) {
+    static boolean skips(JobSpec job, LocalJob local, JobState state, Due due, boolean hasWaited, boolean isRetry) {
         JobRecord last = state.last();
-        if (last == null || !isSettled(job.schedule(), last, due.time(), runner.now(), isRetry)) {
+        if (last == null || !isSettled(job.schedule(), last, due.time(), local.now(), isRetry)) {
             return false;
         }
         boolean overlapped = hasWaited && due.time().isBefore(last.ended());
-        if (isOwn(state, runner) && due.isByTimer() && !overlapped) {
+        if (isOwn(state, local) && due.isByTimer() && !overlapped) {
             return false; // Spring already spaces this instance's runs, and catches up after a late one
         }
         if (hasFailed(job.schedule(), last, due.time())) {
@@ -41,8 +41,8 @@ final class SkipPolicy {
     }
 
     /** Whether a firing of a job without takeOver is to be skipped, although it has the lock. Logs why. */
-    static boolean skipsWithoutTakeOver(JobSpec job, LocalJob runner, JobState state, Due due, JobBody body) {
-        if (body.isFurtherCall() && isOwn(state, runner)) {
+    static boolean skipsWithoutTakeOver(JobSpec job, LocalJob local, JobState state, Due due, JobBody body) {
+        if (body.isFurtherCall() && isOwn(state, local)) {
             return false;
         }
         boolean isRetry = body.isRetry();
@@ -51,7 +51,7 @@ final class SkipPolicy {
             JobRecord last = state.last();
             return last != null
                     && last.outcome() == JobRecord.Outcome.FAILED
-                    && skips(job, runner, state, due, false, isRetry);
+                    && skips(job, local, state, due, false, isRetry);
         }
         RunStart open = state.open();
         if (open != null && open.due().equals(due.time()) && !isRetry) {
@@ -62,12 +62,12 @@ final class SkipPolicy {
                     due.time());
             return true;
         }
-        return skips(job, runner, state, due, false, isRetry);
+        return skips(job, local, state, due, false, isRetry);
     }
 
     /** Whether the last run that ended was one of this task. */
-    private static boolean isOwn(JobState state, LocalJob runner) {
-        LocalJob.OwnRun own = runner.lastRun().get();
+    private static boolean isOwn(JobState state, LocalJob local) {
+        LocalJob.OwnRun own = local.lastRun().get();
         return own != null && own.token() == state.lastToken();
     }
 

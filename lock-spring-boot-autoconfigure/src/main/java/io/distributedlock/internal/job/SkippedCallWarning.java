@@ -21,9 +21,9 @@ final class SkippedCallWarning {
     synchronized void returned(String job, List<String> locks, boolean hasRun) {
         if ((hasRun ? completed : skipped).add(locks) && (hasRun ? skipped : completed).contains(locks)) {
             log.warn(
-                    "Skipped a call of {}: advice outside its lock calls it several times in one firing, for"
-                            + " example for each tenant. Order that aspect inside the lock: remove its @Order, or give"
-                            + " it an order above lock.advisor-order",
+                    "Skipped a call of {}: advice outside its lock calls it several times in one firing,"
+                            + " for example for each tenant. Order that aspect inside the lock:"
+                            + " remove its @Order, or give it an order above lock.advisor-order",
                     job);
         }
     }

@@ -57,10 +57,10 @@ final class TaskCheck {
             ConfigurableListableBeanFactory beans) {
         if (!AopUtils.isAopProxy(bean) && enabled(schedules, beans) > 0) {
             throw locked.invalid(
-                    "it would be scheduled without its lock: Spring created the bean too early to proxy it, or never"
-                            + " proxies such a bean",
-                    "Make sure that no BeanPostProcessor or other early bean depends on it, or move the job to another"
-                            + " bean");
+                    "it would be scheduled without its lock:"
+                            + " Spring created the bean too early to proxy it, or never proxies such a bean",
+                    "Make sure that no BeanPostProcessor or other early bean depends on it,"
+                            + " or move the job to another bean");
         }
         int tasks = job == null ? 0 : job.taskCount();
         if (!locked.isAsync() && tasks < schedules.size() && tasks < enabled(schedules, beans)) {

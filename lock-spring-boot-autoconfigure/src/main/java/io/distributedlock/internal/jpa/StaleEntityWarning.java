@@ -37,10 +37,10 @@ public final class StaleEntityWarning implements LockListener {
     public void warn(Object method) {
         if (warned.add(method)) {
             log.warn(
-                    "{} requested a lock while its JPA session already held entities. JPA does not reload them under"
-                            + " the lock, so they may be stale, and updates may be lost. Set"
-                            + " spring.jpa.open-in-view=false and acquire the lock outside the transaction, or call"
-                            + " EntityManager.refresh under the lock.",
+                    "{} requested a lock while its JPA session already held entities."
+                            + " JPA does not reload them under the lock, so they may be stale, and updates may be lost."
+                            + " Set spring.jpa.open-in-view=false and acquire the lock outside the transaction,"
+                            + " or call EntityManager.refresh under the lock.",
                     method);
         }
     }

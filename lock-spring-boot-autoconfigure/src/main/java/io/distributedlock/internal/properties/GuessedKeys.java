@@ -25,12 +25,12 @@ final class GuessedKeys {
                             + " Without that key, locks use the application's spring.data.redis.* settings"),
             new Guess(
                     "redis\\.(sentinel|cluster)",
-                    "Set spring.data.redis.sentinel.* or spring.data.redis.cluster.*, or put the servers into"
-                            + " lock.redis.url: see 'Connection' on the manual's page 'Redis'"),
+                    "Set spring.data.redis.sentinel.* or spring.data.redis.cluster.*,"
+                            + " or put the servers into lock.redis.url: see 'Connection' on the manual's page 'Redis'"),
             new Guess(
                     "redis\\.quorum\\.(" + LOGIN + "|ssl|tls)",
-                    "Put it into each of lock.redis.quorum.urls, as in 'redis://user:password@host:6379', or"
-                            + " 'rediss://…' for TLS"),
+                    "Put it into each of lock.redis.quorum.urls, as in 'redis://user:password@host:6379',"
+                            + " or 'rediss://…' for TLS"),
             new Guess(
                     "jdbc\\.(" + LOGIN + "|" + ADDRESS + "|driver\\w*|datasource)",
                     "Locks use the application's DataSource: set spring.datasource.*, or mark another DataSource bean"
@@ -41,8 +41,9 @@ final class GuessedKeys {
                             + " spring.data.mongodb.*), or mark another MongoClient bean with @LockClient"),
             new Guess(
                     "zookeeper\\.(" + LOGIN + "|digest|sasl|acl|ssl|tls)",
-                    "Configure it on a CuratorFramework bean, which locks use unless lock.zookeeper.connect-string is"
-                            + " set: see 'TLS and authentication' on the manual's page 'ZooKeeper'"),
+                    "Configure it on a CuratorFramework bean,"
+                            + " which locks use unless lock.zookeeper.connect-string is set:"
+                            + " see 'TLS and authentication' on the manual's page 'ZooKeeper'"),
             new Guess(
                     "zookeeper\\.(" + ADDRESS + ")",
                     "Put it into lock.zookeeper.connect-string, as in 'zk1:2181,zk2:2181'"),

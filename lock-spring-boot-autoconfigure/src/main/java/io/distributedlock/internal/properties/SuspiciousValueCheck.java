@@ -82,9 +82,9 @@ public final class SuspiciousValueCheck {
         String read = escaped(HIDDEN, shown(key, value));
         String write = escaped(decoded(value).equals(value) ? HIDDEN : NOT_ASCII, shown(key, intended));
         String comment = COMMENT.matcher(value).find() ? " Put comments on a separate line." : "";
-        findings.add(("%1$s=%2$s contains quotes, spaces or invisible characters, which are part of the value.%4$s"
-                        + " Instances configured with %3$s may not share locks with this one. To change the value,"
-                        + " stop all instances and write %1$s=%3$s")
+        findings.add(("%1$s=%2$s contains quotes, spaces or invisible characters, which are part"
+                        + " of the value.%4$s Instances configured with %3$s may not share locks with this one."
+                        + " To change the value, stop all instances and write %1$s=%3$s")
                 .formatted(key, read, write, comment));
     }
 

@@ -63,9 +63,8 @@ public final class Benchmarks {
         }
         boolean failed = report.violations() > 0 || report.hasFailed();
         if (failed) {
-            Console.print("FAILED: mutual exclusion was violated, a token did not increase, one of our"
-                    + " locks failed, or a scenario was aborted; see the columns 'violations' and"
-                    + " 'remark'");
+            Console.print("FAILED: mutual exclusion was violated, a token did not increase, one of our locks failed,"
+                    + " or a scenario was aborted; see the columns 'violations' and 'remark'");
         }
         // Other libraries' clients leave threads running that would keep this JVM alive.
         System.exit(failed ? 1 : 0);

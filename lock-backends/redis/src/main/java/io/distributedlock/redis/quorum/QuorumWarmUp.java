@@ -51,9 +51,10 @@ final class QuorumWarmUp {
         }
         Duration longest = Collections.max(waits);
         log.warn(
-                "Waiting {}s for the Redis quorum: no instance of this namespace has observed its servers for"
-                        + " max-lease-time yet, so they may have restarted and lost locks that are still held. Later starts"
-                        + " do not wait. A shorter lock.redis.quorum.max-lease-time shortens this wait",
+                "Waiting {}s for the Redis quorum:"
+                        + " no instance of this namespace has observed its servers for max-lease-time yet,"
+                        + " so they may have restarted and lost locks that are still held. Later starts do not wait."
+                        + " A shorter lock.redis.quorum.max-lease-time shortens this wait",
                 longest.toSeconds() + 1);
         CompletableFuture<Void> observed = new CompletableFuture<>();
         alarms.set(longest.toNanos(), () -> observed.complete(null));

@@ -35,9 +35,8 @@ record DatabaseRows(String name) implements Scenario {
 
     @Override
     public String description() {
-        return ("This library on PostgreSQL: renewing %,d locks at once; and one more"
-                        + " holder joining or leaving a shared lock, with the size of the lock's"
-                        + " row.")
+        return ("This library on PostgreSQL: renewing %,d locks at once;"
+                        + " and one more holder joining or leaving a shared lock, with the size of the lock's row.")
                 .formatted(HELD);
     }
 

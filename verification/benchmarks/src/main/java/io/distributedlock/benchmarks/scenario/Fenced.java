@@ -32,9 +32,8 @@ record Fenced(String name, Database database) implements Scenario {
 
     @Override
     public String description() {
-        return ("One thread reads and updates a row in %s: with @Transactional only, with"
-                        + " an in-memory lock added, and with guarantee = CORRECTNESS. The three"
-                        + " variants alternate after each call.")
+        return ("One thread reads and updates a row in %s: with @Transactional only, with an in-memory lock added,"
+                        + " and with guarantee = CORRECTNESS. The three variants alternate after each call.")
                 .formatted(database);
     }
 

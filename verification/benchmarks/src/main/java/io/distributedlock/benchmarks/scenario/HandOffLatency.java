@@ -22,8 +22,8 @@ record HandOffLatency(String name) implements Scenario {
 
     @Override
     public String description() {
-        return "Two JVMs pass one lock back and forth: latency from the release call in one to"
-                + " the return of the waiting acquire call in the other.";
+        return "Two JVMs pass one lock back and forth:"
+                + " latency from the release call in one to the return of the waiting acquire call in the other.";
     }
 
     /** One adapter's latencies, by round. */

@@ -19,9 +19,9 @@ record HeldLeases(String name, int count) implements Scenario {
 
     @Override
     public String description() {
-        return ("%d leases of 15 s, held by an otherwise idle JVM for three renewal"
-                        + " periods. CPU is the client's usage of one core; commands are counted by"
-                        + " the server, including those in scripts.")
+        return ("%d leases of 15 s, held by an otherwise idle JVM for three renewal periods."
+                        + " CPU is the client's usage of one core;"
+                        + " commands are counted by the server, including those in scripts.")
                 .formatted(count);
     }
 

@@ -25,8 +25,8 @@ record InProcess(String name) implements Scenario {
 
     @Override
     public String description() {
-        return "Single-threaded JMH throughput on the in-memory backend, with and without the"
-                + " annotation, metrics and tracing.";
+        return "Single-threaded JMH throughput on the in-memory backend,"
+                + " with and without the annotation, metrics and tracing.";
     }
 
     @Override

@@ -36,10 +36,9 @@ record Pairs(String name, Store store) implements Scenario {
 
     @Override
     public String description() {
-        return ("One thread acquires and releases a lock; the adapters alternate after"
-                        + " each pair. Statements per pair are counted by the server, including"
-                        + " begin and commit in a database: uncontended, and with %d threads"
-                        + " contending for one lock.")
+        return ("One thread acquires and releases a lock; the adapters alternate after each pair."
+                        + " Statements per pair are counted by the server, including begin and commit in a database:"
+                        + " uncontended, and with %d threads contending for one lock.")
                 .formatted(Contended.THREADS);
     }
 

@@ -32,10 +32,10 @@ record Waiting(String name, int waiters) implements Scenario {
 
     @Override
     public String description() {
-        return ("One holder and %d waiting threads across %d clients. After the release,"
-                        + " each waiter acquires and immediately releases the lock. Hand-offs per"
-                        + " second are compared with the serial baseline, and commands per hand-off"
-                        + " are counted.")
+        return ("One holder and %d waiting threads across %d clients."
+                        + " After the release, each waiter acquires and immediately releases the lock."
+                        + " Hand-offs per second are compared with the serial baseline,"
+                        + " and commands per hand-off are counted.")
                 .formatted(waiters, CLIENTS);
     }
 

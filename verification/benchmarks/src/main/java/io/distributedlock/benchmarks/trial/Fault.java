@@ -54,8 +54,9 @@ enum Fault {
 
     LOST_REPLY(
             "lost-reply",
-            "The store grants the locks, but its reply is lost, and the connection breaks after 1 s. The callers"
-                    + " release any locks they got. 'taken s' is the time from then until others acquire them.") {
+            "The store grants the locks, but its reply is lost, and the connection breaks after 1 s."
+                    + " The callers release any locks they got."
+                    + " 'taken s' is the time from then until others acquire them.") {
         @Override
         void prepare(Site site) {
             site.firstLink().loseReplies();

@@ -55,9 +55,8 @@ public final class Trial implements Scenario {
 
     @Override
     public String description() {
-        return ("%s Each adapter uses %d locks. The holders in one JVM read a counter,"
-                        + " work for %d s and write it back incremented; callers in another JVM do"
-                        + " the same without the work.")
+        return ("%s Each adapter uses %d locks. The holders in one JVM read a counter, work for %d s"
+                        + " and write it back incremented; callers in another JVM do the same without the work.")
                 .formatted(fault.description(), Site.LOCKS, WORK_MILLIS / 1_000);
     }
 

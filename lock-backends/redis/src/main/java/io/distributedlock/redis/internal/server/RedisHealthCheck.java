@@ -149,16 +149,15 @@ public final class RedisHealthCheck {
                     .formatted(policy));
         }
         if (config.getOrDefault("appendonly", "yes").equals("no")) {
-            findings.add("appendonly is no: a Redis that crashes loses everything since its last snapshot, including"
-                    + " nearly all held locks; set appendonly to yes");
+            findings.add("appendonly is no: a Redis that crashes loses everything since its last snapshot,"
+                    + " including nearly all held locks; set appendonly to yes");
         } else if (config.getOrDefault("appendfsync", "everysec").equals("no")) {
-            findings.add(
-                    "appendfsync is no: a machine that crashes loses the locks of the last 30s; set it to everysec, or"
-                            + " to always");
+            findings.add("appendfsync is no: a machine that crashes loses the locks of the last 30s;"
+                    + " set it to everysec, or to always");
         }
         if (config.getOrDefault(COVERAGE, "no").equals("yes")) {
-            findings.add("cluster-require-full-coverage is yes: while one server is down and not replaced, all others"
-                    + " refuse renewals, and their locks are lost as well; set it to no");
+            findings.add("cluster-require-full-coverage is yes: while one server is down and not replaced,"
+                    + " all others refuse renewals, and their locks are lost as well; set it to no");
         }
         List<String> unknown = unknown(config);
         if (!unknown.isEmpty()) {
