@@ -5,6 +5,7 @@ import io.distributedlock.aop.declaration.LockedMethod;
 import java.util.Collections;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -16,14 +17,23 @@ import org.springframework.aop.ProxyMethodInvocation;
  * Runs directly around a method, and warns if its locks were released before it ended. That happens if advice inside
  * the lock hands the method to another thread and does not wait for it, like a home-made {@code @Async}.
  */
-record HandOverWarning(LockedMethod locked, Leases leases) implements MethodInterceptor {
+final class HandOverWarning implements MethodInterceptor {
 
     static final String FIX =
-            "Order the advice that changes the thread outside the lock, as with @Order(0) on an aspect";
+            "Order the advice that changes the thread outside the lock, as with @Order(1000) on an aspect";
 
     private static final Logger log = LoggerFactory.getLogger(LockInterceptor.class);
     private static final Set<LockedMethod> REPORTED =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+    private final LockedMethod locked;
+    private final Leases leases;
+    private volatile @Nullable CompletableFuture<?> future;
+
+    HandOverWarning(LockedMethod locked, Leases leases) {
+        this.locked = locked;
+        this.leases = leases;
+    }
 
     /**
      * Leaves the check in the invocation, where {@code RepeatableAdvicePostProcessor} finds it on any thread.
@@ -43,6 +53,14 @@ record HandOverWarning(LockedMethod locked, Leases leases) implements MethodInte
         }
     }
 
+    /** Called when the future of the inner advice completes, which can be before that of the method. */
+    void checkFuture() {
+        CompletableFuture<?> own = future;
+        if (own != null && !own.toCompletableFuture().isDone()) { // a minimal stage does not support isDone()
+            report(locked);
+        }
+    }
+
     @Override
     public @Nullable Object invoke(MethodInvocation call) throws Throwable {
         LockScope scope = LockScope.innermost();
@@ -53,10 +71,14 @@ record HandOverWarning(LockedMethod locked, Leases leases) implements MethodInte
                 report(locked);
             }
         };
+        check.run(); // the method may never end
         try {
             Object result = call.proceed();
+            future = result instanceof CompletableFuture<?> pending ? pending : null;
             boolean isStream = locked.completion() == CompletionType.MONO || locked.completion() == CompletionType.FLUX;
-            return isStream && own == null ? ReactiveCall.beforeEnd(call.getMethod(), locked, result, check) : result;
+            return isStream && (own == null || ReactiveCall.isOfReactor(result))
+                    ? ReactiveCall.beforeEnd(call.getMethod(), locked, result, check)
+                    : result;
         } finally {
             check.run();
         }

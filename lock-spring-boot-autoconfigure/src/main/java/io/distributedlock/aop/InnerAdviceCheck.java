@@ -63,19 +63,20 @@ final class InnerAdviceCheck {
             log.warn(
                     "{} keeps working without its lock if its caller cancels,"
                             + " because the cache inside the lock subscribes to it too."
-                            + " Put the cache outside the lock, with @EnableCaching(order = 0)",
+                            + " Put the cache outside the lock, with @EnableCaching(order = 0)."
+                            + " With method security, use order = 1000, or cached results are not authorized",
                     locked);
         }
     }
 
-    /** Spring's cache does that to collect a {@code Flux}, and to load a {@code Mono} with {@code sync = true}. */
+    /** Spring's cache does that to await the end of a {@code Flux}, and to load a value with {@code sync = true}. */
     private static boolean subscribesItself(@Nullable CacheOperationSource source, LockedMethod locked, Class<?> type) {
         Collection<CacheOperation> operations =
                 source == null ? null : source.getCacheOperations(locked.method(), type);
         return operations != null
                 && operations.stream().anyMatch(operation -> switch (locked.completion()) {
-                    case FLUX -> !(operation instanceof CacheEvictOperation);
-                    case MONO -> operation instanceof CacheableOperation cacheable && cacheable.isSync();
+                    case FLUX -> !(operation instanceof CacheEvictOperation evict && evict.isBeforeInvocation());
+                    case MONO, FUTURE -> operation instanceof CacheableOperation cacheable && cacheable.isSync();
                     default -> false;
                 });
     }

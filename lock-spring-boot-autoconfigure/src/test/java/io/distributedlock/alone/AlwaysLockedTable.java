@@ -72,7 +72,7 @@ public abstract class AlwaysLockedTable {
                     String method = beans.get(outer).getName() + "." + kind.methodName() + "(";
                     if (warnings.list.stream()
                             .map(ILoggingEvent::getFormattedMessage)
-                            .anyMatch(line -> line.startsWith(method) && line.contains("@Order(0)"))) {
+                            .anyMatch(line -> line.startsWith(method) && line.contains("@Order(1000)"))) {
                         excuse(rows.values(), isInside);
                     }
                     rows.forEach((row, found) -> faults.put(kind + " " + outer + " " + row, found));

@@ -1,12 +1,14 @@
 package io.distributedlock.aop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.LockManager;
 import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -24,6 +26,12 @@ import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.security.access.AccessDeniedException;
+import org.springframework.security.access.prepost.PreAuthorize;
+import org.springframework.security.authentication.TestingAuthenticationToken;
+import org.springframework.security.concurrent.DelegatingSecurityContextRunnable;
+import org.springframework.security.config.annotation.method.configuration.EnableMethodSecurity;
+import org.springframework.security.core.context.SecurityContextImpl;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -67,6 +75,18 @@ class CachedStreamTests {
             return work.flux();
         }
 
+        @CacheEvict(cacheNames = "all", beforeInvocation = true)
+        @DistributedLock("a")
+        public Flux<String> evictFirst(Mono<String> work) {
+            return work.flux();
+        }
+
+        @Cacheable(cacheNames = "one", sync = true)
+        @DistributedLock("a")
+        public CompletableFuture<String> future(Mono<String> work) {
+            return work.toFuture();
+        }
+
         @Cacheable(cacheNames = "one", sync = true)
         @DistributedLock("a")
         public String blocking() {
@@ -90,13 +110,40 @@ class CachedStreamTests {
         application(Inside.class).run(context -> assertThat(context).hasNotFailed());
 
         assertThat(log.getAll().lines().filter(line -> line.contains(WARNING)))
-                .allMatch(line -> line.contains("@EnableCaching(order = 0)"))
+                .allMatch(line -> line.contains("@EnableCaching(order = 0). With method security, use order = 1000"))
                 .map(line -> line.replaceAll(".*Prices\\.(\\w+).*", "$1"))
-                .containsExactlyInAnyOrder("all", "refresh", "once");
+                .containsExactlyInAnyOrder("all", "refresh", "once", "evict", "future");
+    }
+
+    @EnableMethodSecurity
+    @EnableCaching(order = 1000)
+    static class BehindSecurity {
+        @PreAuthorize("hasRole('ADMIN')")
+        @Cacheable("salaries")
+        public String salaries() {
+            return "secret";
+        }
+    }
+
+    @Test
+    void orderForMethodSecurityKeepsCachedResultsAuthorized(CapturedOutput log) {
+        application(BehindSecurity.class).run(context -> {
+            BehindSecurity bean = context.getBean(BehindSecurity.class);
+            as("ADMIN", bean::salaries);
+
+            assertThatExceptionOfType(AccessDeniedException.class).isThrownBy(() -> as("GUEST", bean::salaries));
+            assertThat(log).doesNotContain(WARNING);
+        });
+    }
+
+    private static void as(String role, Runnable work) {
+        TestingAuthenticationToken user = new TestingAuthenticationToken("user", "password", "ROLE_" + role);
+        DelegatingSecurityContextRunnable.create(work, new SecurityContextImpl(user))
+                .run();
     }
 
     static Stream<BiFunction<Prices, Mono<String>, Publisher<String>>> reported() {
-        return Stream.of(Prices::all, Prices::refresh, Prices::once);
+        return Stream.of(Prices::all, Prices::refresh, Prices::once, Prices::evict);
     }
 
     @ParameterizedTest

@@ -10,12 +10,15 @@ import io.distributedlock.annotation.Guarantee;
 import io.distributedlock.aop.declaration.StartupFailure;
 import io.distributedlock.fencing.Fence;
 import io.distributedlock.fencing.jdbc.JdbcFence;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.aspectj.lang.ProceedingJoinPoint;
 import org.aspectj.lang.annotation.Around;
@@ -43,6 +46,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
+import reactor.core.publisher.Mono;
 
 /** Advice that runs a method on another thread, or later. {@code AlwaysLockedTests} covers the other kinds of method. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -88,7 +92,7 @@ class HandedOverTests {
         }
     }
 
-    @Order(0)
+    @Order(1000)
     @Aspect
     static class OrderedInBackground extends InBackground {}
 
@@ -115,7 +119,7 @@ class HandedOverTests {
                     assertThat(work.heldAtTheEnd).containsOnly(List.of());
                     assertThat(log)
                             .containsOnlyOnce("Reports.send(Work) " + WARNING)
-                            .contains("@Order(0)");
+                            .contains("@Order(1000)");
                 });
     }
 
@@ -193,6 +197,97 @@ class HandedOverTests {
     void methodThatReleasesItsOwnLockIsNotReported(CapturedOutput log) {
         Locking.application(Releasing.class)
                 .run(context -> context.getBean(Releasing.class).send());
+
+        assertThat(log).doesNotContain(WARNING);
+    }
+
+    public static class Results {
+        @DistributedLock("report")
+        public Mono<String> stream(CompletableFuture<String> work) {
+            return Mono.fromFuture(work);
+        }
+
+        @DistributedLock("report")
+        public CompletableFuture<String> future(CompletableFuture<String> work) {
+            return work;
+        }
+
+        @DistributedLock("report")
+        public CompletionStage<String> stage() {
+            return CompletableFuture.completedStage("done");
+        }
+
+        @DistributedLock(name = "report", condition = "#tenant != 'demo'")
+        public void send(String tenant) {}
+    }
+
+    /** Proceeds on the caller's thread, but does not wait for the method's result. */
+    @Aspect
+    static class Detached {
+        @Around("execution(* *..HandedOverTests.Results.stream(..))")
+        public Mono<String> stream(ProceedingJoinPoint call) throws Throwable {
+            ((Mono<?>) call.proceed()).subscribe();
+            return Mono.just("started");
+        }
+
+        @Around("execution(* *..HandedOverTests.Results.future(..))")
+        public CompletableFuture<String> future(ProceedingJoinPoint call) throws Throwable {
+            call.proceed();
+            return CompletableFuture.completedFuture("started");
+        }
+    }
+
+    @Order(1000)
+    @Aspect
+    static class OrderedDetached extends Detached {}
+
+    @ParameterizedTest
+    @ValueSource(classes = {Detached.class, OrderedDetached.class})
+    void resultThatOutlivesItsLockIsReported(Class<?> aspect, CapturedOutput log) {
+        boolean isInside = aspect == Detached.class;
+        Locking.application(Results.class, aspect).run(context -> {
+            Results results = context.getBean(Results.class);
+            LockManager locks = context.getBean(LockManager.class);
+            List<Consumer<CompletableFuture<String>>> calls = List.of(
+                    work -> results.stream(work).block(),
+                    work -> results.future(work).join());
+            for (Consumer<CompletableFuture<String>> call : calls) {
+                CompletableFuture<String> work = new CompletableFuture<>();
+                call.accept(work);
+                await().until(() -> isInside ? locks.held().isEmpty() : work.getNumberOfDependents() > 0);
+                assertThat(Locking.isFree("report", locks)).isEqualTo(isInside);
+                work.complete("done");
+                await().until(() -> Locking.isFree("report", locks));
+            }
+        });
+
+        assertThat(log.getAll().lines().filter(line -> line.contains(WARNING))).hasSize(isInside ? 2 : 0);
+    }
+
+    @Test
+    void minimalStageCompletesAndIsNotReported(CapturedOutput log) {
+        Locking.application(Results.class)
+                .run(context -> assertThat(context.getBean(Results.class).stage())
+                        .succeedsWithin(Duration.ofSeconds(10))
+                        .isEqualTo("done"));
+
+        assertThat(log).doesNotContain(WARNING);
+    }
+
+    @Order(0)
+    @Aspect
+    static class EachTenant {
+        @Around("execution(* *..HandedOverTests.Results.send(..))")
+        public void around(ProceedingJoinPoint call) throws Throwable {
+            call.proceed(new Object[] {"shop"});
+            call.proceed(new Object[] {"demo"});
+        }
+    }
+
+    @Test
+    void laterAttemptThatNeedsNoLockIsNotReported(CapturedOutput log) {
+        Locking.application(Results.class, EachTenant.class)
+                .run(context -> context.getBean(Results.class).send("all"));
 
         assertThat(log).doesNotContain(WARNING);
     }

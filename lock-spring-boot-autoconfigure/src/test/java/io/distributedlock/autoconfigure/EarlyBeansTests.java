@@ -195,6 +195,25 @@ class EarlyBeansTests {
                                 assertThat(second.getBean(Plugin.class).run()).containsExactly("plugin")));
     }
 
+    static class Configured extends Locking.LockProbe {
+        @DistributedLock(name = "configured", waitTime = "${plugin.wait}")
+        public List<String> run() {
+            return held();
+        }
+    }
+
+    @Test
+    void secondContextAcceptsALockThatNeedsAPropertyOfTheFirst() {
+        Locking.application(Configured.class)
+                .withPropertyValues("plugin.wait=1s")
+                .run(first -> Locking.application()
+                        .withInitializer(second ->
+                                second.getBeanFactory().registerSingleton("plugin", first.getBean(Configured.class)))
+                        .run(second -> assertThat(
+                                        second.getBean(Configured.class).run())
+                                .containsExactly("configured")));
+    }
+
     static class FixedListeners {
         @Bean
         @Primary

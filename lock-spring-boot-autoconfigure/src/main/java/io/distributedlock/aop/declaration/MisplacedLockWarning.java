@@ -29,7 +29,14 @@ final class MisplacedLockWarning {
                             + " Move the annotation to a public method of the bean's class, or of a bean that it calls",
                     InvalidLockException.describe(locked));
         }
-        ResolvableType result = ResolvableType.forMethodReturnType(locked, targetClass);
+        try {
+            checkResult(locked, ResolvableType.forMethodReturnType(locked, targetClass));
+        } catch (TypeNotPresentException | LinkageError e) {
+            log.debug("Could not read the type arguments of {}", locked, e); // as of an optional dependency
+        }
+    }
+
+    private static void checkResult(Method locked, ResolvableType result) {
         if (isSequence(result) || containsLaterWork(result, new HashSet<>())) {
             log.warn(
                     "The lock of {} is released before the work inside its result, a {}, is done. Lock the method that does"

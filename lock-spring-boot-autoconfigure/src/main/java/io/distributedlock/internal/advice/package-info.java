@@ -26,7 +26,7 @@
  *       the fence. It needs the proxy, and must come before another post-processor can hide that behind a wrapper. It
  *       still covers advice that is added later, because Spring builds a method's chain at its first call.
  *   <li><b>Spring's post-processors for {@code @Async}, {@code @Retryable} and {@code @Validated}</b> add their advice
- *       to the proxy, the first two at its outside. They have the same order as the next step, and may also follow it.
+ *       to the proxy, the first two at its outside. Some have the same order as the next step, and may also follow it.
  *   <li>{@code aop.FencePostProcessor} appends the interceptor that enters the fence. That has to run inside the
  *       transaction, so this post-processor has the lowest precedence. It is ordered, and not among the unordered ones,
  *       so that it also sees the beans that those depend on.

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
@@ -243,6 +244,27 @@ class InvalidLockTests {
         public void run(int id) {}
     }
 
+    static class UnparsableCondition {
+        @DistributedLock(name = "a", condition = "#id >")
+        public void run(int id) {}
+    }
+
+    interface Handler<T> {
+        @DistributedLock("a")
+        void run(T message);
+    }
+
+    static class TextHandler<T extends CharSequence> implements Handler<T> {
+        @Override
+        public void run(CharSequence message) {}
+    }
+
+    /** Spring does not recognize this method as an override of the annotated one. */
+    static class ErasedHandler extends TextHandler<String> {
+        @Override
+        public void run(CharSequence message) {}
+    }
+
     static class UnknownManager {
         @DistributedLock(name = "a", manager = "missing")
         public void run() {}
@@ -288,6 +310,8 @@ class InvalidLockTests {
                 Arguments.of(Unequal.class, "differ in waitTime: [1s, 2s]"),
                 Arguments.of(BadCondition.class, "must be true or false"),
                 Arguments.of(BracedCondition.class, "write it without '#{'"),
+                Arguments.of(UnparsableCondition.class, "its condition '#id >' is invalid"),
+                Arguments.of(ErasedHandler.class, "instead, which has no annotation"),
                 Arguments.of(UnknownManager.class, "there is no LockManager bean named 'missing'"));
     }
 
@@ -297,6 +321,14 @@ class InvalidLockTests {
         Locking.application(bean).run(context -> {
             assertThat(StartupFailure.descriptionOf(context)).contains(bean.getName(), problem);
         });
+    }
+
+    @Test
+    void correctnessWithoutSpringTxNamesTheDependency() {
+        Locking.application(Correct.class)
+                .withClassLoader(new FilteredClassLoader("org.springframework.transaction"))
+                .run(context -> assertThat(StartupFailure.descriptionOf(context))
+                        .contains("org.springframework:spring-tx is not on the classpath"));
     }
 
     @Configuration(proxyBeanMethods = false)

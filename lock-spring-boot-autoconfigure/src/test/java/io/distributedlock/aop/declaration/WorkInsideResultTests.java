@@ -17,6 +17,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.core.OverridingClassLoader;
 import org.springframework.core.io.Resource;
 import org.springframework.data.domain.Page;
 import org.springframework.http.ResponseEntity;
@@ -101,6 +102,37 @@ class WorkInsideResultTests {
         public Flux<byte[]> bytes() {
             return Flux.empty();
         }
+    }
+
+    public static class Absent {}
+
+    public static class WithOptionalDependency {
+        @DistributedLock("a")
+        public List<Absent> run() {
+            return List.of();
+        }
+    }
+
+    @Test
+    void typeArgumentOfAnAbsentLibraryIsAccepted() throws ClassNotFoundException {
+        ClassLoader loader = new OverridingClassLoader(getClass().getClassLoader()) {
+            @Override
+            protected boolean isEligibleForOverriding(String name) {
+                return name.startsWith(WorkInsideResultTests.class.getName());
+            }
+
+            @Override
+            protected Class<?> loadClassForOverriding(String name) throws ClassNotFoundException {
+                if (name.equals(Absent.class.getName())) {
+                    throw new ClassNotFoundException(name);
+                }
+                return super.loadClassForOverriding(name);
+            }
+        };
+
+        Locking.application(loader.loadClass(WithOptionalDependency.class.getName()))
+                .withClassLoader(loader)
+                .run(context -> assertThat(context).hasNotFailed());
     }
 
     @Test
