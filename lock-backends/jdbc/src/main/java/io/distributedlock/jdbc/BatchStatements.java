@@ -11,10 +11,12 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -60,6 +62,9 @@ final class BatchStatements {
         set queue = case %3$s end, written = %2$s, version = case %3$s end
         where %4$s\
         """;
+
+    private static final String MARIADB_UNLOCKED =
+            "select version from %s force index (primary) where %s for update skip locked";
 
     private static final String MARIADB_ROW = "(name = ? and version = ?)";
 
@@ -230,8 +235,10 @@ final class BatchStatements {
                 .filter(write -> !isLong(write))
                 .collect(Collectors.partitioningBy(write -> write.expected() == 0));
         List<Write> updates = byNovelty.getOrDefault(false, List.of());
-        Iterator<WriteResult> updated =
-                (dialect == SqlDialect.MARIADB ? updateByCase(updates) : writeByJoin(MYSQL_UPDATE, updates)).iterator();
+        Iterator<WriteResult> updated = (dialect == SqlDialect.MARIADB
+                        ? updateUnlocked(updates)
+                        : writeByJoin(MYSQL_UPDATE, updates))
+                .iterator();
         Iterator<WriteResult> inserted = writeByJoin(MYSQL_INSERT, byNovelty.getOrDefault(true, List.of()))
                 .iterator();
         Iterator<WriteResult> alone = oneByOne(
@@ -252,6 +259,44 @@ final class BatchStatements {
         writes.forEach(write ->
                 Collections.addAll(values, prefix + write.name(), write.expected(), write.version(), write.queue()));
         return writeRows(template.formatted(table.name(), dialect.writtenClock(), rows, writes.size()), values, writes);
+    }
+
+    /** If locked rows fail the update, it is repeated without them. One write at a time would delay the renewals. */
+    private List<WriteResult> updateUnlocked(List<Write> writes) throws SQLException {
+        List<WriteResult> results = updateByCase(writes);
+        if (writes.size() < 2 || !results.equals(all(writes, Status.SKIPPED))) {
+            return results;
+        }
+        Set<Long> unlocked = unlockedVersions(writes);
+        Iterator<WriteResult> repeated = updateByCase(writes.stream()
+                        .filter(write -> unlocked.contains(write.expected()))
+                        .toList())
+                .iterator();
+        return writes.stream()
+                .map(write -> unlocked.contains(write.expected()) ? repeated.next() : WriteResult.of(Status.SKIPPED))
+                .toList();
+    }
+
+    private Set<Long> unlockedVersions(List<Write> writes) throws SQLException {
+        String rows = String.join(" or ", Collections.nCopies(writes.size(), MARIADB_ROW));
+        Set<Long> versions = new HashSet<>();
+        try (PreparedStatement read =
+                table.connection().prepareStatement(MARIADB_UNLOCKED.formatted(table.name(), rows))) {
+            for (int i = 0; i < writes.size(); i++) {
+                read.setString(2 * i + 1, prefix + writes.get(i).name());
+                read.setLong(2 * i + 2, writes.get(i).expected());
+            }
+            try (ResultSet found = read.executeQuery()) {
+                while (found.next()) {
+                    versions.add(found.getLong(1));
+                }
+            }
+        } catch (SQLException e) {
+            if (!SqlFailures.isLocked(e) && !SqlFailures.isRolledBack(e)) { // as when the whole table is locked
+                throw e;
+            }
+        }
+        return versions;
     }
 
     private List<WriteResult> updateByCase(List<Write> writes) throws SQLException {

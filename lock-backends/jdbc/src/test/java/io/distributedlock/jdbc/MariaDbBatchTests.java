@@ -78,14 +78,16 @@ class MariaDbBatchTests {
     }
 
     @Test
-    void lockedRowFailsTheBatchWithoutAWaitAndKeepsTheOtherWrite() throws Exception {
+    void lockedRowIsSkippedWithoutAWaitAndKeepsTheOtherWrite() throws Exception {
+        long before = temporaryTablesOnDisk();
         write(new Write("a", 0, 1, ""), new Write("b", 0, 2, ""));
         try (Connection other = database.getConnection()) {
             StuckRowTests.Contract.begin(
                     other, "update distributed_lock set version = 7, queue = 'foreign' where name = 'b'");
 
             assertThat(write(new Write("a", 1, 3, "own"), new Write("b", 2, 4, "own")))
-                    .containsOnly(WriteResult.Status.SKIPPED);
+                    .containsExactly(WriteResult.Status.WRITTEN, WriteResult.Status.SKIPPED);
+            assertThat(temporaryTablesOnDisk()).isEqualTo(before);
             assertThat(
                             database.count(
                                     "information_schema.global_status where variable_name = 'INNODB_ROW_LOCK_WAITS' and variable_value = 0"))
@@ -93,7 +95,7 @@ class MariaDbBatchTests {
             other.commit();
         }
 
-        assertThat(write(new Write("a", 1, 3, "own"), new Write("b", 2, 4, "own")))
+        assertThat(write(new Write("a", 3, 5, "own"), new Write("b", 2, 4, "own")))
                 .containsExactly(WriteResult.Status.WRITTEN, WriteResult.Status.REFUSED);
         assertThat(database.count("distributed_lock where name = 'b' and version = 7 and queue = 'foreign'"))
                 .isOne();
