@@ -85,5 +85,8 @@ class ConnectionThreadTests {
     void connectionThatTheDriverHasMovedIsReplacedEachTime() {
         assertThat(connectionsFor(new SQLTransientConnectionException("Driver has reconnected", "25S03")))
                 .isEqualTo(10);
+        assertThat(connectionsFor(new SQLTransientConnectionException("Signal of a trigger", "45000")))
+                .as("MariaDB's driver uses the same class for states that it does not know")
+                .isLessThanOrEqualTo(2);
     }
 }

@@ -20,7 +20,8 @@ final class DriverDefaults {
             // others hold their commits for a few seconds, so the default of a minute would exclude all healthy nodes.
             options.setProperty("deniedListTimeout", "1000");
             // A host that is really down is therefore tried again soon, and must not cost the default of 30 s.
-            options.setProperty("connectTimeout", "1000");
+            // This also limits the login, so it is as long as the timeout for a reply.
+            options.setProperty("connectTimeout", "3000");
         }
         options.putAll(applications);
         direct.setConnectionProperties(options);
