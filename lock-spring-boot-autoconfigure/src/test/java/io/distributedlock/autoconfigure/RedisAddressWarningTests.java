@@ -6,8 +6,10 @@ import io.distributedlock.LockManager;
 import io.distributedlock.LockRequest;
 import io.distributedlock.Locking;
 import io.distributedlock.annotation.LockClient;
+import io.distributedlock.spi.LockBackend;
 import io.distributedlock.testserver.RedisServerExtension;
 import io.lettuce.core.RedisClient;
+import io.lettuce.core.RedisURI;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -44,6 +46,7 @@ class RedisAddressWarningTests {
     @ValueSource(
             strings = {
                 "spring.redis.host=cache.invalid",
+                "spring.redis.host=${VARIABLE_THAT_IS_NOT_SET}",
                 "spring.redis.port=6380",
                 "spring.redis.url=redis://:secret@localhost.invalid:6379",
                 "spring.redis.sentinel.nodes=cache.invalid:26379",
@@ -85,12 +88,26 @@ class RedisAddressWarningTests {
         assertThat(output).containsOnlyOnce(IGNORED);
     }
 
+    @Test
+    void ipv6AddressOfAFactoryHasOnePairOfBrackets() {
+        withSpringData
+                .withPropertyValues("spring.data.redis.url=redis://[::1]:1")
+                .run(context -> assertThat(context.getBean(LockBackend.class).description())
+                        .endsWith("redis://[::1]:1"));
+    }
+
     static class Marked {
 
         @Bean
         @LockClient
-        RedisClient client() {
-            return RedisClient.create(redis.uri());
+        RedisURI settings() {
+            return RedisURI.create(redis.uri());
+        }
+
+        @Bean
+        @LockClient
+        RedisClient client(@LockClient RedisURI settings) {
+            return RedisClient.create(settings);
         }
 
         @Bean
@@ -109,6 +126,7 @@ class RedisAddressWarningTests {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // applications still call setDatabase
     void factoryThatIsRestartedOnAnotherDatabaseLogsAnError(CapturedOutput output) {
         withSpringData
                 .withConfiguration(AutoConfigurations.of(LockAutoConfiguration.class))

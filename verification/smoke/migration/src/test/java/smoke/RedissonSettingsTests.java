@@ -238,6 +238,15 @@ class RedissonSettingsTests {
     }
 
     @Test
+    void redissonBeanThatIsNullIsIgnored() {
+        assertAddress("localhost:6379", new ApplicationContextRunner()
+                .withUserConfiguration(WithoutEngine.class)
+                .withConfiguration(AutoConfigurations.of(RedisLockAutoConfiguration.class))
+                .withBean("factory", RedisConnectionFactory.class, LettuceConnectionFactory::new)
+                .withBean("redisson", RedissonClient.class, () -> null));
+    }
+
+    @Test
     @ExtendWith(OutputCaptureExtension.class)
     void redissonThatCannotBeCopiedFailsTheStartupOnlyIfItIsMarked(CapturedOutput output) {
         Consumer<Config> replicated = config -> config.useReplicatedServers().addNodeAddress("redis://127.0.0.1:1");

@@ -2,6 +2,7 @@ package io.distributedlock.internal.client;
 
 import io.distributedlock.annotation.LockClient;
 import java.util.List;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -35,7 +36,7 @@ public final class LockClientCheck implements SmartInitializingSingleton {
     public void afterSingletonsInstantiated() {
         for (String name : beans.getBeanNamesForType(Object.class, true, false)) {
             Class<?> type = beans.getType(name, false);
-            if (type != null && beans.findAnnotationOnBean(name, LockClient.class, false) != null && !isClient(type)) {
+            if (type != null && isMarked(name) && !isClient(type) && !isPartOfAClient(name)) {
                 log.warn(
                         "@LockClient on the bean '{}' has no effect, because locks cannot use a {}."
                                 + " Move it to a DataSource, a Redis connection factory, a Lettuce or Redisson client,"
@@ -44,6 +45,15 @@ public final class LockClientCheck implements SmartInitializingSingleton {
                         ClassUtils.getUserClass(type).getName());
             }
         }
+    }
+
+    private boolean isMarked(String name) {
+        return beans.containsBean(name) && beans.findAnnotationOnBean(name, LockClient.class, false) != null;
+    }
+
+    /** The annotation is a qualifier, so it can also select the settings from which a marked client is built. */
+    private boolean isPartOfAClient(String name) {
+        return Stream.of(beans.getDependentBeans(name)).anyMatch(this::isMarked);
     }
 
     private boolean isClient(Class<?> type) {
