@@ -73,7 +73,7 @@ public final class Attempts {
     private final Set<String> faults = new ConcurrentSkipListSet<>();
     private final CompletableFuture<Lease> other = new CompletableFuture<>();
 
-    /** @param mayChangeThread whether advice inside the lock moves the method to a thread that does not know the lock */
+    /** @param mayChangeThread whether advice inside the lock moves the method to a thread without that lock */
     Attempts(Application application, LockManager otherInstance, Situation situation, boolean mayChangeThread) {
         this.jdbc = application.jdbc;
         this.mayChangeThread = mayChangeThread;

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Advice that belongs outside the lock, written as in {@link Declared}. {@link OuterAdvice} configures it. The table also puts it
- * inside.
+ * Advice that belongs outside the lock, written as in {@link Declared}. {@link OuterAdvice} configures it. The table
+ * also puts it inside.
  */
 public enum Outer {
     NONE(Declared.PLAIN.annotations),

@@ -48,7 +48,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 import reactor.core.publisher.Mono;
 
-/** Advice that runs a method on another thread, or later. {@code AlwaysLockedTests} covers the other kinds of method. */
+/** Advice that runs a method on another thread, or later. {@code AlwaysLockedTests} covers more kinds of method. */
 @ExtendWith(OutputCaptureExtension.class)
 @ResourceLock(Resources.GLOBAL)
 class HandedOverTests {

@@ -65,7 +65,8 @@ class AddressTests {
     private static TcpProxy overIpv6(String server) throws IOException {
         try {
             return new TcpProxy(
-                    InetAddress.getByName("::1"), Integer.parseInt(server.replaceFirst(".*?127.0.0.1:(\\d+).*", "$1")));
+                    InetAddress.getAllByName("::1")[0],
+                    Integer.parseInt(server.replaceFirst(".*?127.0.0.1:(\\d+).*", "$1")));
         } catch (SocketException e) {
             return abort("this machine has no address ::1");
         }

@@ -15,6 +15,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Calendar;
 import java.util.GregorianCalendar;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -181,8 +182,8 @@ final class PlainTable extends LockTable {
     /** The first and last range are open, so that together they cover all keys in any collation. */
     private PreparedStatement rowsIn(int range, long writtenBefore) throws SQLException {
         String old = "select lock_version, claims, written, id, lock_name from %1$s where written < ? and ";
-        String from = "%02x".formatted(range);
-        String until = "%02x".formatted(range + 1);
+        String from = String.format(Locale.ROOT, "%02x", range);
+        String until = String.format(Locale.ROOT, "%02x", range + 1);
         return switch (range) {
             case 0 -> bound(old + "id < ?", writtenBefore, until);
             case LAST_RANGE -> bound(old + "id >= ?", writtenBefore, from);

@@ -1,6 +1,7 @@
 package io.distributedlock.zookeeper;
 
 import io.distributedlock.spi.LockGrant;
+import java.util.Locale;
 
 /**
  * Derives fencing tokens: {@code czxid × 64 + n}. The czxid is the id of the transaction that created the claim's node.
@@ -19,10 +20,12 @@ final class FencingTokens {
 
     static long first(long czxid) {
         if (czxid < 1 || czxid > LockGrant.MAX_TOKEN / STRIDE) {
-            throw new IllegalStateException(
-                    "Transaction 0x%x of ZooKeeper is beyond 0x%x: its tokens would not fit into 53 bits"
-                                    .formatted(czxid, LockGrant.MAX_TOKEN / STRIDE)
-                            + "; the ensemble has had too many leader elections: move the locks to a new one");
+            throw new IllegalStateException(String.format(
+                            Locale.ROOT,
+                            "Transaction 0x%x of ZooKeeper is beyond 0x%x: its tokens would not fit into 53 bits",
+                            czxid,
+                            LockGrant.MAX_TOKEN / STRIDE)
+                    + "; the ensemble has had too many leader elections: move the locks to a new one");
         }
         return czxid * STRIDE;
     }

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Usually nobody else has touched a record since this instance last saw it. {@link #writeFromCache} therefore skips
  * the read and writes from the cached record, or from an empty one. That is safe, because an outdated record has an
  * outdated version. But only a write checks the version, so a change that finds nothing to write must not trust the
- * cache. It goes to {@link #readAndWrite}, like those whose write has failed. If a write gets no reply, it may have been
- * applied, and its changes are told so.
+ * cache. It goes to {@link #readAndWrite}, like those whose write has failed. If a write gets no reply, it may have
+ * been applied, and its changes are told so.
  */
 final class RecordWriter {
 

@@ -22,7 +22,7 @@ public final class EarlyBeansPostProcessor implements BeanPostProcessor {
     private final List<Class<? extends BeanPostProcessor>> types;
     private final AtomicBoolean isDone = new AtomicBoolean();
 
-    /** @param types the post-processors, in Spring's order. Some may be absent, and applying one twice must be harmless */
+    /** @param types the post-processors, in Spring's order. Each may be absent, and must be safe to apply twice */
     public EarlyBeansPostProcessor(
             ConfigurableListableBeanFactory beans, MockedBeans mocks, List<Class<? extends BeanPostProcessor>> types) {
         this.types = types;

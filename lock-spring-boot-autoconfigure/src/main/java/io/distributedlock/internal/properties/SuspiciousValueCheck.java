@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -118,7 +119,9 @@ public final class SuspiciousValueCheck {
     private static String escaped(Pattern characters, String text) {
         return characters
                 .matcher(text)
-                .replaceAll(match ->
-                        match.group().chars().mapToObj("\\\\u%04X"::formatted).collect(Collectors.joining()));
+                .replaceAll(match -> match.group()
+                        .chars()
+                        .mapToObj(c -> String.format(Locale.ROOT, "\\\\u%04X", c))
+                        .collect(Collectors.joining()));
     }
 }
