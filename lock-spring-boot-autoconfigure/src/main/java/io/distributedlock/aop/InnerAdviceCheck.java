@@ -63,7 +63,9 @@ final class InnerAdviceCheck {
             log.warn(
                     "{} keeps working without its lock if its caller cancels,"
                             + " because the cache inside the lock subscribes to it too."
-                            + " Put the cache outside the lock, with @EnableCaching(order = 0)."
+                            + " Move its cache and security annotations to a calling bean."
+                            + " If no method of the application needs its lock to protect a cache,"
+                            + " you can instead set @EnableCaching(order = 0)."
                             + " With method security, use order = 1000, or cached results are not authorized",
                     locked);
         }

@@ -10,6 +10,7 @@ import io.distributedlock.annotation.DistributedLock;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -111,6 +112,7 @@ class CachedStreamTests {
 
         assertThat(log.getAll().lines().filter(line -> line.contains(WARNING)))
                 .allMatch(line -> line.contains("@EnableCaching(order = 0). With method security, use order = 1000"))
+                .allMatch(line -> line.contains("to a calling bean"))
                 .map(line -> line.replaceAll(".*Prices\\.(\\w+).*", "$1"))
                 .containsExactlyInAnyOrder("all", "refresh", "once", "evict", "future");
     }
@@ -150,20 +152,49 @@ class CachedStreamTests {
     @MethodSource("reported")
     void withTheCacheOutsideTheLockIsHeldWhileTheStreamWorks(
             BiFunction<Prices, Mono<String>, Publisher<String>> method, CapturedOutput log) {
-        application(Outside.class).run(context -> {
-            LockManager locks = context.getBean(LockManager.class);
-            Sinks.One<String> work = Sinks.one();
-            Disposable caller = Flux.from(method.apply(context.getBean(Prices.class), work.asMono()))
-                    .subscribe();
-            await().until(() -> work.currentSubscriberCount() > 0);
+        application(Outside.class)
+                .run(context -> assertLockedAfterCancellation(
+                        context.getBean(LockManager.class), work -> method.apply(context.getBean(Prices.class), work)));
 
-            caller.dispose();
+        assertThat(log).doesNotContain(WARNING);
+    }
 
-            await().during(Duration.ofMillis(200))
-                    .until(() -> !locks.held().isEmpty() || work.currentSubscriberCount() == 0);
-            work.tryEmitValue("price");
-            await().until(() -> locks.held().isEmpty());
-            assertThat(log).doesNotContain(WARNING);
-        });
+    static class Uncached {
+        @DistributedLock("a")
+        public Flux<String> all(Mono<String> work) {
+            return work.flux();
+        }
+    }
+
+    static class CallingBean {
+        @Cacheable("all")
+        public Flux<String> all(Uncached prices, Mono<String> work) {
+            return prices.all(work);
+        }
+    }
+
+    @Test
+    void withTheCacheOnACallingBeanTheLockIsHeldWhileTheStreamWorks(CapturedOutput log) {
+        Locking.application(Inside.class, Uncached.class, CallingBean.class)
+                .withBean(ConcurrentMapCacheManager.class, () -> new ConcurrentMapCacheManager())
+                .run(context -> assertLockedAfterCancellation(
+                        context.getBean(LockManager.class),
+                        work -> context.getBean(CallingBean.class).all(context.getBean(Uncached.class), work)));
+
+        assertThat(log).doesNotContain(WARNING);
+    }
+
+    private static void assertLockedAfterCancellation(
+            LockManager locks, Function<Mono<String>, Publisher<String>> method) {
+        Sinks.One<String> work = Sinks.one();
+        Disposable caller = Flux.from(method.apply(work.asMono())).subscribe();
+        await().until(() -> work.currentSubscriberCount() > 0);
+
+        caller.dispose();
+
+        await().during(Duration.ofMillis(200))
+                .until(() -> !locks.held().isEmpty() || work.currentSubscriberCount() == 0);
+        work.tryEmitValue("price");
+        await().until(() -> locks.held().isEmpty());
     }
 }
