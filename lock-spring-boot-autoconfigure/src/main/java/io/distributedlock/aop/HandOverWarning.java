@@ -65,6 +65,9 @@ final class HandOverWarning implements MethodInterceptor {
     public @Nullable Object invoke(MethodInvocation call) throws Throwable {
         LockScope scope = LockScope.innermost();
         LockScope own = scope != null && scope.locked().equals(locked) ? scope : null;
+        if (own != null && !own.leases().equals(leases)) {
+            return call.proceed(); // concurrent attempts of one call share its attributes, and this check is another's
+        }
         // With context propagation, the scope also reaches threads for which the call does not wait.
         Runnable check = () -> {
             if ((own == null || own.hasEnded()) && leases.all().stream().anyMatch(Leases::isClosed)) {

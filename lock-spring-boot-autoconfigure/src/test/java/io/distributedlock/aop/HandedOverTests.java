@@ -292,6 +292,69 @@ class HandedOverTests {
         assertThat(log).doesNotContain(WARNING);
     }
 
+    public static class Tenants {
+        @DistributedLock("tenant:#{#name}")
+        public CompletableFuture<String> send(String name, CompletableFuture<String> work) {
+            return work;
+        }
+    }
+
+    /** Proceeds for a second tenant, with a copy of the invocation that shares its attributes. */
+    @Order(0)
+    @Aspect
+    static class SecondTenant {
+        final CompletableFuture<String> work = new CompletableFuture<>();
+        final CompletableFuture<ProceedingJoinPoint> call = new CompletableFuture<>();
+
+        @Around("execution(* *..HandedOverTests.Tenants.send(..))")
+        public Object around(ProceedingJoinPoint first) throws Throwable {
+            call.complete(first);
+            return first.proceed();
+        }
+
+        void start() throws Throwable {
+            call.join().proceed(new Object[] {"second", work});
+            await().until(() -> work.getNumberOfDependents() > 0);
+        }
+    }
+
+    /** Starts the second tenant between the lock and the method of the first. */
+    @Aspect
+    static class Interleaving {
+        private final SecondTenant second;
+
+        Interleaving(SecondTenant second) {
+            this.second = second;
+        }
+
+        @Around("execution(* *..HandedOverTests.Tenants.send(..)) && args(name, ..)")
+        public Object around(ProceedingJoinPoint call, String name) throws Throwable {
+            if (name.equals("first")) {
+                second.start();
+            }
+            return call.proceed();
+        }
+    }
+
+    @Test
+    void concurrentAttemptsOfOneCallAreNotReported(CapturedOutput log) {
+        Locking.application(Tenants.class, SecondTenant.class, Interleaving.class)
+                .run(context -> {
+                    CompletableFuture<String> work = new CompletableFuture<>();
+                    CompletableFuture<String> first =
+                            context.getBean(Tenants.class).send("first", work);
+                    await().until(() -> work.getNumberOfDependents() > 0);
+
+                    context.getBean(SecondTenant.class).work.complete("done");
+                    await().until(() -> Locking.isFree("tenant:second", context.getBean(LockManager.class)));
+                    work.complete("done");
+
+                    assertThat(first).succeedsWithin(Duration.ofSeconds(10));
+                });
+
+        assertThat(log).doesNotContain(WARNING);
+    }
+
     @EnableAsync(order = Ordered.HIGHEST_PRECEDENCE)
     static class AsyncFirst {}
 
