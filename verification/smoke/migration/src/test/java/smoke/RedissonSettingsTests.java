@@ -23,6 +23,8 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
@@ -237,13 +239,18 @@ class RedissonSettingsTests {
                 .withPropertyValues("spring.data.redis.host=localhost"));
     }
 
-    @Test
-    void redissonBeanThatIsNullIsIgnored() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void redissonBeanThatIsNullIsIgnored(boolean isMarked) {
         assertAddress("localhost:6379", new ApplicationContextRunner()
                 .withUserConfiguration(WithoutEngine.class)
                 .withConfiguration(AutoConfigurations.of(RedisLockAutoConfiguration.class))
                 .withBean("factory", RedisConnectionFactory.class, LettuceConnectionFactory::new)
-                .withBean("redisson", RedissonClient.class, () -> null));
+                .withBean("redisson", RedissonClient.class, () -> null, bean -> {
+                    if (isMarked) {
+                        ((AbstractBeanDefinition) bean).addQualifier(new AutowireCandidateQualifier(LockClient.class));
+                    }
+                }));
     }
 
     @Test
