@@ -88,12 +88,13 @@ class RedisAddressWarningTests {
         assertThat(output).containsOnlyOnce(IGNORED);
     }
 
-    @Test
-    void ipv6AddressOfAFactoryHasOnePairOfBrackets() {
+    @ParameterizedTest
+    @ValueSource(strings = {"url=redis://[::1]:1", "cluster.nodes=[::1]:1"})
+    void ipv6AddressOfAFactoryHasOnePairOfBrackets(String property) {
         withSpringData
-                .withPropertyValues("spring.data.redis.url=redis://[::1]:1")
+                .withPropertyValues("spring.data.redis." + property)
                 .run(context -> assertThat(context.getBean(LockBackend.class).description())
-                        .endsWith("redis://[::1]:1"));
+                        .endsWith("[::1]:1"));
     }
 
     static class Marked {

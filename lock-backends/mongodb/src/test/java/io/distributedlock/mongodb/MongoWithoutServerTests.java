@@ -58,6 +58,14 @@ class MongoWithoutServerTests {
     }
 
     @Test
+    void theDescriptionPutsAnIpv6AddressInBrackets() {
+        try (MongoClient overIpv6 = MongoClients.create("mongodb://[::1]:1");
+                MongoLockBackend locks = new MongoLockBackend(overIpv6, "shop", "orders", "locks")) {
+            assertThat(locks.description()).endsWith(" at [::1]:1");
+        }
+    }
+
+    @Test
     void aMissingPrivilegeHasARemedy() {
         assertThat(backend.remedy(new CompletionException(new MongoException(13, "Unauthorized"))))
                 .contains("readWrite");
