@@ -3,9 +3,11 @@ package io.distributedlock.aop;
 import io.distributedlock.aop.declaration.CompletionType;
 import io.distributedlock.aop.declaration.LockedMethod;
 import java.util.Collections;
+import java.util.Queue;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +30,9 @@ final class HandOverWarning implements MethodInterceptor {
 
     private final LockedMethod locked;
     private final Leases leases;
-    private volatile @Nullable CompletableFuture<?> future;
+
+    /** The futures of the method, which inner advice may run several times. */
+    private final Queue<CompletableFuture<?>> futures = new ConcurrentLinkedQueue<>();
 
     HandOverWarning(LockedMethod locked, Leases leases) {
         this.locked = locked;
@@ -55,8 +59,8 @@ final class HandOverWarning implements MethodInterceptor {
 
     /** Called when the future of the inner advice completes, which can be before that of the method. */
     void checkFuture() {
-        CompletableFuture<?> own = future;
-        if (own != null && !own.toCompletableFuture().isDone()) { // a minimal stage does not support isDone()
+        // A minimal stage does not support isDone(), but its copy does.
+        if (!futures.stream().allMatch(future -> future.toCompletableFuture().isDone())) {
             report(locked);
         }
     }
@@ -77,7 +81,9 @@ final class HandOverWarning implements MethodInterceptor {
         check.run(); // the method may never end
         try {
             Object result = call.proceed();
-            future = result instanceof CompletableFuture<?> pending ? pending : null;
+            if (result instanceof CompletableFuture<?> future) {
+                futures.add(future);
+            }
             boolean isStream = locked.completion() == CompletionType.MONO || locked.completion() == CompletionType.FLUX;
             return isStream && (own == null || ReactiveCall.isOfReactor(result))
                     ? ReactiveCall.beforeEnd(call.getMethod(), locked, result, check)

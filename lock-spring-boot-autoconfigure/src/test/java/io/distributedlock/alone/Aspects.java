@@ -2,6 +2,8 @@ package io.distributedlock.alone;
 
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.aspectj.lang.ProceedingJoinPoint;
 import org.aspectj.lang.annotation.Around;
 import org.aspectj.lang.annotation.Aspect;
@@ -76,6 +78,12 @@ public final class Aspects {
     /** As for two tenants, one after the other. */
     private static Object twice(ProceedingJoinPoint call) throws Throwable {
         Object first = call.proceed();
+        // Whether a dropped future outlives the lock would be a race. HandedOverTests covers that case.
+        if (first instanceof CompletableFuture<?> future
+                && Stream.of(call.getArgs()).anyMatch(Attempts.class::isInstance)) {
+            CompletableFuture<?> second = (CompletableFuture<?>) call.proceed();
+            return future.handle((value, failure) -> second).thenCompose(last -> last);
+        }
         if (first instanceof Mono<?> mono) {
             return mono.then((Mono<?>) call.proceed());
         }

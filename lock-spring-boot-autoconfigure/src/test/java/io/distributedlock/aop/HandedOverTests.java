@@ -264,6 +264,25 @@ class HandedOverTests {
         assertThat(log.getAll().lines().filter(line -> line.contains(WARNING))).hasSize(isInside ? 2 : 0);
     }
 
+    /** Returns only the future of its second attempt. */
+    @Aspect
+    static class DropsTheFirst {
+        @Around("execution(* *..HandedOverTests.Results.future(..))")
+        public Object around(ProceedingJoinPoint call) throws Throwable {
+            call.proceed();
+            return call.proceed(new Object[] {CompletableFuture.completedFuture("second")});
+        }
+    }
+
+    @Test
+    void earlierAttemptThatOutlivesTheLockIsReported(CapturedOutput log) {
+        Locking.application(Results.class, DropsTheFirst.class)
+                .run(context -> assertThat(context.getBean(Results.class).future(new CompletableFuture<>()))
+                        .succeedsWithin(Duration.ofSeconds(10)));
+
+        assertThat(log).containsOnlyOnce(WARNING);
+    }
+
     @Test
     void minimalStageCompletesAndIsNotReported(CapturedOutput log) {
         Locking.application(Results.class)
