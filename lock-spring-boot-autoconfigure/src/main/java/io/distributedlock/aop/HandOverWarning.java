@@ -59,10 +59,13 @@ final class HandOverWarning implements MethodInterceptor {
 
     /** Called when the future of the inner advice completes, which can be before that of the method. */
     void checkFuture() {
-        // A minimal stage does not support isDone(), but its copy does.
-        if (!futures.stream().allMatch(future -> future.toCompletableFuture().isDone())) {
+        if (!futures.stream().allMatch(HandOverWarning::isDone)) {
             report(locked);
         }
+    }
+
+    private static boolean isDone(CompletableFuture<?> future) {
+        return future.toCompletableFuture().isDone(); // a minimal stage does not support isDone()
     }
 
     @Override
@@ -82,6 +85,7 @@ final class HandOverWarning implements MethodInterceptor {
         try {
             Object result = call.proceed();
             if (result instanceof CompletableFuture<?> future) {
+                futures.removeIf(HandOverWarning::isDone); // advice that loops must not accumulate their results
                 futures.add(future);
             }
             boolean isStream = locked.completion() == CompletionType.MONO || locked.completion() == CompletionType.FLUX;
