@@ -22,7 +22,9 @@ class DefaultSettingsTests {
             // A lease that is shorter than configured is logged when it is renewed.
             assertThat(shopper.post("/orders/1/pay?takes=6s").statusCode()).isEqualTo(200);
             assertThat(shopper.post("/stock/chair/reserve").statusCode()).isEqualTo(201);
-            assertThat(output).doesNotContain(" WARN ", "has a lease of");
+            assertThat(output.getAll().lines())
+                    .filteredOn(line -> !line.endsWith("ignores them: [lock.released]")) // CI's option for other tests
+                    .noneMatch(line -> line.contains(" WARN ") || line.contains("has a lease of"));
         }
     }
 }
