@@ -13,6 +13,7 @@ import io.distributedlock.autoconfigure.LockAutoConfiguration;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.stream.IntStream;
 import org.springframework.boot.Banner;
@@ -42,6 +44,7 @@ final class BusyShop implements AutoCloseable {
     private final List<Lease> held;
     private final ScheduledExecutorService callers = Executors.newScheduledThreadPool(CALLERS);
     private final AtomicIntegerArray calls = new AtomicIntegerArray(CALLERS);
+    private final AtomicInteger sales = new AtomicInteger();
 
     @ImportAutoConfiguration({
         DataSourceAutoConfiguration.class,
@@ -95,6 +98,18 @@ final class BusyShop implements AutoCloseable {
         assertKeepsItsLocks();
     }
 
+    /**
+     * Like {@link #assertSurvives}, but a request for a connection may time out first. With or without locks, MariaDB's
+     * driver waits 30 s for a stalled host, which is also the pool's timeout.
+     */
+    void assertSurvivesAStalledHost() {
+        awaitCalls();
+        await().atMost(RECOVERY.plusSeconds(2 * 30))
+                .ignoreException(SQLTransientConnectionException.class)
+                .untilAsserted(this::assertHasItsPool);
+        assertKeepsItsLocks();
+    }
+
     /** Asserts that the application can open a connection, and commit on all those of its pool at once. */
     private void assertHasItsDatabase() throws SQLException {
         await().atMost(RECOVERY).ignoreExceptions().untilAsserted(() -> {
@@ -102,6 +117,10 @@ final class BusyShop implements AutoCloseable {
                 assertThat(connection.isValid(5)).isTrue();
             }
         });
+        assertHasItsPool();
+    }
+
+    private void assertHasItsPool() throws SQLException {
         pool.getHikariPoolMXBean().softEvictConnections(); // as they would be at the end of their lifetime
         List<Connection> borrowed = new ArrayList<>();
         try {
@@ -109,7 +128,7 @@ final class BusyShop implements AutoCloseable {
                 Connection connection = pool.getConnection();
                 borrowed.add(connection);
                 try (Statement statement = connection.createStatement()) {
-                    assertThat(statement.executeUpdate("insert into sale values (" + borrowed.size() + ")"))
+                    assertThat(statement.executeUpdate("insert into sale values (" + sales.incrementAndGet() + ")"))
                             .isOne();
                 }
             }

@@ -36,7 +36,7 @@ class GaleraTests {
                 BusyShop shop = new BusyShop(url(mode, galera.port(0), galera.port(1), galera.port(2)))) {
             galera.send(Signal.STOP, 0);
 
-            shop.assertSurvives();
+            shop.assertSurvivesAStalledHost();
         }
     }
 
