@@ -74,7 +74,9 @@ class StarterTests {
     }
 
     private static void assertLocks(String setting, String store) {
-        try (ConfigurableApplicationContext application = SpringApplication.run(Application.class, setting)) {
+        // With MongoDB's driver on the class path, Spring Boot 3 would connect to its default port.
+        String[] settings = {setting, "--spring.data.mongodb.port=1"};
+        try (ConfigurableApplicationContext application = SpringApplication.run(Application.class, settings)) {
             assertThat(application.getBean(LockBackend.class).description()).containsIgnoringCase(store);
             Orders orders = application.getBean(Orders.class);
             LockRequest order = LockRequest.of("order:7").waitTime(Duration.ofMinutes(1));
