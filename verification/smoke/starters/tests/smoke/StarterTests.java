@@ -83,7 +83,7 @@ class StarterTests {
             Lease other = application.getBean(LockManager.class).acquireAsync(order).join();
 
             assertThatThrownBy(() -> orders.pay(7)).isInstanceOf(LockNotAcquiredException.class);
-            other.close();
+            other.releaseAsync().toCompletableFuture().join();
             assertThat(orders.pay(7)).isEqualTo("paid");
         }
     }
