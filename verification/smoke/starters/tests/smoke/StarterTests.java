@@ -83,7 +83,7 @@ class StarterTests {
             Lease other = application.getBean(LockManager.class).acquireAsync(order).join();
 
             assertThatThrownBy(() -> orders.pay(7)).isInstanceOf(LockNotAcquiredException.class);
-            other.releaseAsync().toCompletableFuture().join();
+            other.close();
             assertThat(orders.pay(7)).isEqualTo("paid");
         }
     }
