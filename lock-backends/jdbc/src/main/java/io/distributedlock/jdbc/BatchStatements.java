@@ -278,10 +278,9 @@ final class BatchStatements {
     }
 
     private Set<Long> unlockedVersions(List<Write> writes) throws SQLException {
-        String rows = String.join(" or ", Collections.nCopies(writes.size(), MARIADB_ROW));
         Set<Long> versions = new HashSet<>();
         try (PreparedStatement read =
-                table.connection().prepareStatement(MARIADB_UNLOCKED.formatted(table.name(), rows))) {
+                table.connection().prepareStatement(MARIADB_UNLOCKED.formatted(table.name(), anyRowOf(writes)))) {
             for (int i = 0; i < writes.size(); i++) {
                 read.setString(2 * i + 1, prefix + writes.get(i).name());
                 read.setLong(2 * i + 2, writes.get(i).expected());
@@ -301,12 +300,16 @@ final class BatchStatements {
 
     private List<WriteResult> updateByCase(List<Write> writes) throws SQLException {
         String cases = ("when " + MARIADB_ROW + " then ? ").repeat(writes.size());
-        String rows = String.join(" or ", Collections.nCopies(writes.size(), MARIADB_ROW));
         List<Object> values = new ArrayList<>();
         writes.forEach(write -> Collections.addAll(values, prefix + write.name(), write.expected(), write.queue()));
         writes.forEach(write -> Collections.addAll(values, prefix + write.name(), write.expected(), write.version()));
         writes.forEach(write -> Collections.addAll(values, prefix + write.name(), write.expected()));
-        return writeRows(MARIADB_UPDATE.formatted(table.name(), dialect.writtenClock(), cases, rows), values, writes);
+        String sql = MARIADB_UPDATE.formatted(table.name(), dialect.writtenClock(), cases, anyRowOf(writes));
+        return writeRows(sql, values, writes);
+    }
+
+    private static String anyRowOf(List<Write> writes) {
+        return String.join(" or ", Collections.nCopies(writes.size(), MARIADB_ROW));
     }
 
     /**
