@@ -14,9 +14,12 @@ final class OutageCounts {
     private long failedReleases;
     private @Nullable Long lastLogged;
 
-    /** @return whether the caller has to log the outage */
-    synchronized boolean countFailedCall(long now) {
+    synchronized void countFailedCall() {
         failedCalls++;
+    }
+
+    /** @return whether the caller has to log the outage */
+    synchronized boolean startLine(long now) {
         boolean due = lastLogged == null || now - lastLogged >= LOG_INTERVAL.toNanos();
         lastLogged = due ? Long.valueOf(now) : lastLogged;
         return due;

@@ -20,12 +20,14 @@ record OutageLimit(int limit, Outages outages, LocalQueues queues, LockException
         return refusal != null;
     }
 
-    /** Fails the callers that may no longer wait. */
+    /** Fails the callers that may no longer wait, and reports the others. */
     void enforce() {
         for (Waiter waiter : queues.waiters()) {
             LockBackendException refusal = refusalOf(waiter);
             if (refusal != null) {
                 queues.end(waiter, refusal);
+            } else {
+                outages.log().callWaits(waiter.name());
             }
         }
     }

@@ -2,20 +2,39 @@ package io.distributedlock.engine;
 
 import io.distributedlock.internal.Durations;
 import io.distributedlock.spi.LockBackend;
+import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs an outage in a few lines: when the first call fails, its counts every 30 s, and its end. */
+/** Logs an outage in a few lines: when a call first fails or waits for long, its counts every 30 s, and its end. */
 record OutageLog(LockBackend backend, Outages outages, LockExceptions failures, EngineClock clock) {
 
     private static final Logger log = LoggerFactory.getLogger(OutageLog.class);
 
+    /** A quick restart of the store is not logged, unless a call fails. */
+    private static final Duration LONG_OUTAGE = Duration.ofSeconds(10);
+
     /** Called when a call ends with a {@code LockBackendException}. */
     void callFailed(String name) {
         Outage outage = outages.confirmed(name);
-        boolean isFirst = outage != null && !outage.counts.isLogged();
+        if (outage != null) {
+            outage.counts.countFailedCall();
+            warnIfDue(name, outage);
+        }
+    }
+
+    /** Called periodically for a call that keeps waiting, as {@code lock()} does. */
+    void callWaits(String name) {
+        Outage outage = outages.confirmed(name);
+        if (outage != null && outage.duration(clock.nanos()).compareTo(LONG_OUTAGE) >= 0) {
+            warnIfDue(name, outage);
+        }
+    }
+
+    private void warnIfDue(String name, Outage outage) {
+        boolean isFirst = !outage.counts.isLogged();
         long now = clock.nanos();
-        if (outage == null || !outage.counts.countFailedCall(now)) {
+        if (!outage.counts.startLine(now)) {
             return;
         }
         String store = describe(outages.shardOf(name));

@@ -142,6 +142,36 @@ class OutageTests extends EngineFixture {
         assertThat(log.lines()).isEmpty();
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"DOWN", "REJECTING"})
+    void outageInWhichCallsOnlyWaitIsLoggedAfterTenSeconds(Line line) {
+        backend.line = line;
+        CompletableFuture<Lease> call = call(order.waitTime(ofMinutes(10)));
+        time.pass(ofMillis(9_700));
+        assertThat(log.lines()).isEmpty();
+
+        time.pass(ofSeconds(1));
+        assertThat(log.lines()).singleElement().asString().contains("has been failing for 10");
+        time.pass(ofSeconds(30));
+        backend.line = Line.UP;
+        time.pass(ofSeconds(2));
+
+        assertThat(call).isCompleted();
+        assertThat(log.lines()).hasSize(3).last().asString().contains("has recovered");
+    }
+
+    @Test
+    void outageIsNotLoggedIfNoCallWaitsAnyMore() {
+        backend.line = Line.DOWN;
+        CompletableFuture<Lease> call = call(order.waitTime(ofMinutes(10)));
+        time.pass(ofSeconds(4));
+        call.cancel(false);
+
+        time.pass(ofSeconds(10));
+
+        assertThat(log.lines()).noneMatch(line -> line.contains("has been failing"));
+    }
+
     @Test
     void callWithALongerWaitTimeKeepsWaiting() {
         traffic(Line.DOWN, 12);
