@@ -10,10 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Warns, once per declared name, when two threads have re-entered the exclusive lease of an asynchronous call at the
- * same time. Context propagation lets every task of such a call re-enter, so the lock does not keep these tasks apart.
- */
+/** Warns when a reentry may have let concurrent work into a lock. */
 final class ConcurrentReentry {
 
     private static final Logger log = LoggerFactory.getLogger(ConcurrentReentry.class);
@@ -26,8 +23,14 @@ final class ConcurrentReentry {
 
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
+    private final WarnedPlaces warnedPlaces = new WarnedPlaces();
+
     private record Inside(LeaseHandle handle, Thread thread) {}
 
+    /**
+     * Warns, once per declared name, when two threads have re-entered the exclusive lease of an asynchronous call at
+     * the same time. Context propagation lets every task of such a call re-enter.
+     */
     void entered(LeaseHandle inherited, LeaseHandle handle) {
         LockRequest held = inherited.lease().request().asked();
         // An election runs all work of a leader in one call, on any number of threads.
@@ -49,6 +52,24 @@ final class ConcurrentReentry {
                     held.name(),
                     other.thread().getName(),
                     thread.getName());
+        }
+    }
+
+    /**
+     * Warns, once for each place, about a lease that has moved to another thread, if the thread that acquired it has
+     * re-entered it. A nested call looks the same as that thread's next task.
+     */
+    void closedElsewhere(ActiveLease lease, Thread owner) {
+        if (lease.wasReentered() && !lease.request().isReadLock() && warnedPlaces.add(lease)) {
+            log.warn(
+                    "Lock '{}' may not have excluded concurrent work: the thread {} acquired and re-entered it, and"
+                            + " the thread {} closed its lease at {}. Unless the reentry was a nested call, it let"
+                            + " another task or coroutine in. Use acquireAsync for a lease that changes threads{}",
+                    lease.name(),
+                    owner.getName(),
+                    Thread.currentThread().getName(),
+                    CallSites.caller(),
+                    CallSites.acquiredAt(lease));
         }
     }
 

@@ -110,7 +110,8 @@ final class LockExceptions {
         return new LockDeadlockException(
                 name,
                 ("Could not acquire lock '%s' because of a deadlock: %s."
-                                + " Acquire the locks in the same order everywhere, or together with acquireAll()")
+                                + " Acquire the locks in the same order everywhere, or together with acquireAll()."
+                                + " A transaction keeps each lock until it completes, even after unlock() or close()")
                         .formatted(name, cycle));
     }
 
@@ -167,13 +168,22 @@ final class LockExceptions {
         return new LockInterruptedException(name, "Interrupted while waiting for lock '%s'".formatted(name), cause);
     }
 
-    LockLostException lost(ActiveLease.Loss loss) {
+    /** A lost lease that is never closed fails unrelated work, where nothing else points to its code. */
+    LockLostException lostAndOpen(ActiveLease lease) {
+        return lost(
+                lease.loss(),
+                ". Its lease is still open, and fails the transactions of its thread or servlet request until it is"
+                        + " closed: close or unlock it even after a loss, as withLock does"
+                        + CallSites.acquiredAt(lease));
+    }
+
+    LockLostException lost(ActiveLease.Loss loss, String advice) {
         return new LockLostException(
                 loss.name(),
                 ("Lock '%s' (fencing token %s) was lost while its holder was working (%s);"
                                 + " another holder may have worked at the same time,"
-                                + " but writes to resources that check the token are safe%s")
-                        .formatted(loss.name(), loss.token(), loss.reason(), lastRenewal(loss)),
+                                + " but writes to resources that check the token are safe%s%s")
+                        .formatted(loss.name(), loss.token(), loss.reason(), lastRenewal(loss), advice),
                 loss.token(),
                 loss.reason(),
                 loss.renewalError());
@@ -200,7 +210,8 @@ final class LockExceptions {
     static IllegalStateException wouldWaitForItself(String name) {
         return new IllegalStateException(
                 ("Cannot upgrade lock '%s' from shared to exclusive: this call would wait for itself."
-                                + " Acquire the exclusive lock first, or close the shared lease")
+                                + " Acquire the exclusive lock first, or close the shared lease."
+                                + " A transaction keeps that lease after unlock() or close(), but not after release()")
                         .formatted(name));
     }
 

@@ -68,7 +68,8 @@ class DeadlockTests extends EngineFixture {
                 .isInstanceOf(LockDeadlockException.class)
                 .hasMessageContaining("this call has 'b' and waits for 'a'")
                 .hasMessageContaining("has 'a' and waits for 'b'")
-                .hasMessageContaining("acquireAll()");
+                .hasMessageContaining("acquireAll()")
+                .hasMessageContaining("A transaction keeps each lock");
         two.end();
         first.join().close();
         one.end();

@@ -39,7 +39,10 @@ class LeakedLeaseTests extends EngineFixture {
             assertThat(warnings()).isEmpty();
             time.pass(ofMinutes(10));
             assertThat(lease.isHeld()).isTrue();
-            assertThat(warnings()).singleElement().asString().contains("order:42", "\tat org.junit");
+            assertThat(warnings())
+                    .singleElement()
+                    .asString()
+                    .contains("order:42", "still close the lease", "\tat org.junit");
         }
     }
 

@@ -24,6 +24,11 @@ public record CallOptions(String label, boolean skipsOutage) {
         return current == null ? ORDINARY : current;
     }
 
+    /** Whether this library makes the thread's request, as for an annotation, and so also releases the lock. */
+    public static boolean areApplied() {
+        return CURRENT.get() != null;
+    }
+
     /**
      * Whether a caller or holder is a job or an election, which wait for their locks and hold them at length by design.
      * The label is stored with each claim, so this also works for other instances.

@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 public abstract class EngineWiring {
 
     private static volatile Function<LockManager, Optional<EngineWiring>> access = manager -> Optional.empty();
+    private static volatile Runnable detach = () -> {};
 
     /** A lease that knows the fencing epoch of its engine's application. */
     public interface WithEpoch {
@@ -23,9 +24,25 @@ public abstract class EngineWiring {
         OptionalInt epoch();
     }
 
+    /** A lease whose release a transaction can defer. */
+    public interface Deferrable {
+
+        /** Called when the transaction's code has ended, before its commit or rollback. */
+        void transactionEnds();
+    }
+
     /** Called once, when the engine's class is initialized. */
-    public static void provide(Function<LockManager, Optional<EngineWiring>> ofEngine) {
+    public static void provide(Function<LockManager, Optional<EngineWiring>> ofEngine, Runnable detachThread) {
         access = ofEngine;
+        detach = detachThread;
+    }
+
+    /**
+     * Detaches the calling thread from the open leases of all engines, because it begins unrelated work. The leases
+     * stay open and are renewed.
+     */
+    public static void detachThread() {
+        detach.run();
     }
 
     /** Returns the wiring of a manager; empty if it is not an engine. */

@@ -1,0 +1,27 @@
+package io.distributedlock.engine;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Limits a warning about a lease to one for each place in the application's code. */
+final class WarnedPlaces {
+
+    /** Bounded, because code may be generated. */
+    private static final int MAX_PLACES = 200;
+
+    private final Set<String> places = ConcurrentHashMap.newKeySet();
+
+    /**
+     * Remembers the calling code, and the code that acquired the lease. The latter is not always recorded.
+     *
+     * @return whether one of them is new
+     */
+    boolean add(ActiveLease lease) {
+        if (places.size() >= MAX_PLACES) {
+            return false;
+        }
+        String acquiredAt = CallSites.acquiredAt(lease);
+        boolean isNew = places.add(CallSites.caller());
+        return (!acquiredAt.isEmpty() && places.add(acquiredAt)) || isNew;
+    }
+}
