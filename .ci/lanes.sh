@@ -161,6 +161,7 @@ lane_spring-boot() {
   small=LinkTests,SmokeApplicationTests
   full=$small,StarterTests,StoreTests,FeatureTests,TwoInstancesTests,JdbcSliceTests,WebMvcSliceTests,TestLocksTests
   full+=,RedissonSettingsTests,RollingMigrationTests,MovedShopTests,UnusualBeansTests,ListenerRecipeTests
+  full+=,NextRequestTests,TomcatHolderTests,JettyHolderTests
   boot3=$full,AloneTests,CoroutineAloneTests,AlwaysLockedTests,CoroutineAlwaysLockedTests,DestroyedJobTests
   if $all; then with_boot 3.5.16 $boot3,DifferentialTests; else with_boot 3.5.16 $boot3; fi
   with_boot 4.2.0 $full,DifferentialTests,SbomTests -Dsmoke.peer=3.5.16

@@ -17,6 +17,7 @@
         <module>full</module>
         <module>migration</module>
         <module>alone</module>
+        <module>servlet</module>
         <module>kafka</module>
         <module>differential/applications</module>
         <module>differential</module>

@@ -1,0 +1,18 @@
+package io.distributedlock.request;
+
+import io.distributedlock.LockManager;
+import io.distributedlock.adapter.LockManagerRegistry;
+import java.util.concurrent.locks.Lock;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.web.server.servlet.context.ServletComponentScan;
+
+@EnableAutoConfiguration
+class Application {
+
+    @ServletComponentScan
+    static class ScannedListeners {}
+
+    static Lock fromRegistry(LockManager locks, String name) {
+        return new LockManagerRegistry(locks).obtain(name);
+    }
+}
