@@ -10,6 +10,7 @@ import io.distributedlock.spi.LockBackend;
 import io.distributedlock.testserver.RedisServerExtension;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -86,6 +87,24 @@ class RedisAddressWarningTests {
         alone.withPropertyValues(property).run(context -> assertThat(context).hasNotFailed());
 
         assertThat(output).containsOnlyOnce(IGNORED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "spring.redis=",
+                "spring.redis=cache.invalid",
+                "spring.redis.cluster=false",
+                "spring.redis.host=${spring.redis.host:}",
+                "spring.redis.password=${spring.redis.password:}"
+            })
+    void shapeOfALeftoverKeyFailsNoApplication(String property) {
+        for (ApplicationContextRunner application :
+                List.of(alone, withSpringData, withSpringData.withPropertyValues("spring.data.redis.port=1"))) {
+            application
+                    .withPropertyValues(property)
+                    .run(context -> assertThat(context).hasNotFailed());
+        }
     }
 
     @ParameterizedTest

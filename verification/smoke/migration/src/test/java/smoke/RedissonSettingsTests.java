@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mockito.Answers;
+import org.mockito.Mockito;
 import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
@@ -37,6 +40,8 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.util.ReflectionUtils;
@@ -237,6 +242,40 @@ class RedissonSettingsTests {
         assertAddress("127.0.0.1:2", with(new LettuceConnectionFactory("127.0.0.1", 2), false, own));
         assertAddress("localhost:6379", with(new LettuceConnectionFactory(), false, own)
                 .withPropertyValues("spring.data.redis.host=localhost"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RETURNS_DEFAULTS", "RETURNS_MOCKS", "RETURNS_DEEP_STUBS", "RETURNS_SMART_NULLS"})
+    void mockedRedissonLeavesTheLocksWithTheFactory(Answers answers) {
+        assertAddress("localhost:6379", new ApplicationContextRunner()
+                .withUserConfiguration(WithoutEngine.class)
+                .withConfiguration(AutoConfigurations.of(RedisLockAutoConfiguration.class))
+                .withBean("factory", RedisConnectionFactory.class, LettuceConnectionFactory::new)
+                .withBean("redisson", RedissonClient.class, () -> Mockito.mock(RedissonClient.class, answers)));
+    }
+
+    /** The fix for the dependency cycle in docs/upgrading.md. */
+    static class NeedsTheLocks {
+
+        NeedsTheLocks(LockManager locks) {}
+
+        @Bean(destroyMethod = "shutdown")
+        static RedissonClient redisson(Environment environment) {
+            Config config = new Config().setLazyInitialization(true).setNettyThreads(1).setThreads(1);
+            config.useSingleServer().setAddress(environment.getRequiredProperty("redisson.address")).setPassword(Redis.PASSWORD);
+            return Redisson.create(config);
+        }
+    }
+
+    @Test
+    void staticBeanMethodLetsRedissonsConfigurationInjectTheLockManager() throws IOException {
+        try (Redis server = Redis.server("")) {
+            assertLockIn(server, 0, new ApplicationContextRunner()
+                    .withUserConfiguration(NeedsTheLocks.class)
+                    .withConfiguration(AutoConfigurations.of(RedisLockAutoConfiguration.class, LockAutoConfiguration.class))
+                    .withPropertyValues("spring.application.name=shop", "redisson.address=" + server.address())
+                    .withBean("factory", RedisConnectionFactory.class, LettuceConnectionFactory::new));
+        }
     }
 
     @ParameterizedTest

@@ -3,10 +3,6 @@ package io.distributedlock.internal.client;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
@@ -34,9 +30,9 @@ public final class JedisWarning {
                 || !hasJedis(beans)) {
             return Optional.empty();
         }
-        boolean configuresLettuce = hasKeys(environment, "spring.data.redis.lettuce")
+        boolean configuresLettuce = LockClientResolver.hasKeys(environment, "spring.data.redis.lettuce")
                 || hasLettuceCustomizer(beans, ClassUtils.getPackageName(configuration));
-        if (configuresLettuce && !hasKeys(environment, "spring.data.redis.jedis")) {
+        if (configuresLettuce && !LockClientResolver.hasKeys(environment, "spring.data.redis.jedis")) {
             return Optional.empty();
         }
         return Optional.of("The application's RedisConnectionFactory uses Lettuce although Jedis is on the classpath:"
@@ -58,15 +54,5 @@ public final class JedisWarning {
                 .filter(name -> ClassUtils.isPresent(name, loader))
                 .map(name -> ClassUtils.resolveClassName(name, loader))
                 .anyMatch(type -> beans.getBeanNamesForType(type, true, false).length > 0);
-    }
-
-    private static boolean hasKeys(Environment environment, String prefix) {
-        ConfigurationPropertyName name = ConfigurationPropertyName.of(prefix);
-        for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
-            if (source.containsDescendantOf(name) == ConfigurationPropertyState.PRESENT) {
-                return true;
-            }
-        }
-        return false;
     }
 }

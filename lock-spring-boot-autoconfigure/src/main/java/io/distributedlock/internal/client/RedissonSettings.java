@@ -45,7 +45,13 @@ public final class RedissonSettings {
     /** @param bean the client's bean name, for messages */
     RedissonSettings(String bean, Object client) {
         this.bean = bean;
-        this.config = Objects.requireNonNull(call(client, "getConfig"));
+        Object settings = call(client, "getConfig");
+        if (settings == null) {
+            throw new InvalidLockConfigurationException(
+                    "The Redisson client '%s' has no configuration, so it is probably a mock".formatted(bean),
+                    "Set lock.backend=memory in this test");
+        }
+        this.config = settings;
         this.servers = Objects.requireNonNull(servers());
     }
 
