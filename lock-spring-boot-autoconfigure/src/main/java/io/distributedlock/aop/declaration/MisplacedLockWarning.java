@@ -11,11 +11,15 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 
 /** Warns about valid annotations that do not lock the work they are meant for. */
 final class MisplacedLockWarning {
 
     private static final Logger log = LoggerFactory.getLogger(LockedMethods.class);
+
+    private static final String BATCH_LISTENERS = "org.springframework.batch.core.annotation";
 
     /** A class is scanned again for each of its proxy classes. */
     private final Set<Class<?>> reported = ConcurrentHashMap.newKeySet();
@@ -27,6 +31,13 @@ final class MisplacedLockWarning {
                             + " What the bean does later runs without it,"
                             + " and an instance that does not get it may fail to start."
                             + " Move the annotation to a public method of the bean's class, or of a bean that it calls",
+                    InvalidLockException.describe(locked));
+        }
+        if (MergedAnnotations.from(locked, SearchStrategy.TYPE_HIERARCHY).stream()
+                .anyMatch(annotation -> annotation.getType().getPackageName().equals(BATCH_LISTENERS))) {
+            log.warn(
+                    "{} runs without its lock when Spring Batch calls it, because Spring Batch bypasses the proxy of an"
+                            + " annotated listener. Implement the listener's interface instead of annotating the method",
                     InvalidLockException.describe(locked));
         }
         try {

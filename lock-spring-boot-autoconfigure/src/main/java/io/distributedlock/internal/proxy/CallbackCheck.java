@@ -15,12 +15,14 @@ import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.core.Ordered;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Warns about locked init and destroy methods, which Spring calls on the bean itself. They are not rejected, because
- * their lock may be meant for other callers, as with {@code close()} or a {@code refresh()} that is also scheduled.
+ * Warns about locked init, stop and destroy methods, which Spring calls on the bean itself. They are not rejected,
+ * because their lock may be meant for other callers, as with {@code close()} or a scheduled {@code refresh()}.
  */
 public final class CallbackCheck implements BeanPostProcessor, Ordered {
 
@@ -60,6 +62,11 @@ public final class CallbackCheck implements BeanPostProcessor, Ordered {
                 .forEach(locked -> warn(locked, "init"));
         locked(type, bean instanceof DisposableBean ? "destroy" : null, definition.getDestroyMethodNames())
                 .forEach(locked -> warn(locked, "destroy"));
+        // Spring calls stop(Runnable), which calls stop() on the bean itself.
+        if (bean instanceof SmartLifecycle
+                && methods.find(ClassUtils.getMethod(type, "stop", Runnable.class), type) == null) {
+            locked(type, "stop", null).forEach(locked -> warn(locked, "stop"));
+        }
         return bean;
     }
 
