@@ -32,8 +32,12 @@ final class InnerAdviceCheck {
     static void check(Object bean, LockedMethods methods) {
         // Spring gives @Async a proxy of its own if its post-processor comes before the auto-proxy creator.
         List<Advisor> chain = new ArrayList<>();
+        int innermostLock = -1;
         for (Object proxy = bean; proxy instanceof Advised advised; proxy = AopProxyUtils.getSingletonTarget(proxy)) {
-            chain.addAll(List.of(advised.getAdvisors()));
+            List<Advisor> own = List.of(advised.getAdvisors());
+            int position = LockPointcut.indexIn(own);
+            innermostLock = position < 0 ? innermostLock : chain.size() + position;
+            chain.addAll(own);
         }
         int lock = LockPointcut.indexIn(chain);
         if (lock < 0) {
@@ -43,7 +47,9 @@ final class InnerAdviceCheck {
         for (Method method : ReflectionUtils.getUniqueDeclaredMethods(type, ReflectionUtils.USER_DECLARED_METHODS)) {
             LockedMethod locked = methods.find(method, type);
             if (locked != null) {
-                chain.subList(lock, chain.size()).forEach(inner -> check(inner, locked, type));
+                // With a second auto-proxy creator, each proxy locks, but only the outer one enters the fence.
+                int start = locked.isFencedInTransaction() ? lock : innermostLock;
+                chain.subList(start, chain.size()).forEach(inner -> check(inner, locked, type));
             }
         }
     }
@@ -55,7 +61,8 @@ final class InnerAdviceCheck {
                 && (locked.completion() == CompletionType.VALUE || locked.isFencedInTransaction())) {
             throw locked.invalid(
                     "@Async runs inside the lock, which would then protect only the submission of the task",
-                    "Remove the order from @EnableAsync: without one, @Async is the outermost advice");
+                    "Remove the order from @EnableAsync: without one, @Async is the outermost advice."
+                            + " If it has none, remove the application's own DefaultAdvisorAutoProxyCreator");
         }
         if (inner instanceof BeanFactoryCacheOperationSourceAdvisor
                 && inner.getAdvice() instanceof CacheInterceptor cache

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.aop.framework.autoproxy.DefaultAdvisorAutoProxyCreator;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -425,6 +426,39 @@ class HandedOverTests {
                     await().untilAsserted(() -> assertThat(held).containsExactly("mails"));
                     assertThat(context.getBean(Ledger.class).send().join()).isEqualTo("booked");
                 });
+    }
+
+    /** As in hand-written configurations of Apache Shiro. */
+    static class SecondProxyCreator {
+
+        @Bean
+        static DefaultAdvisorAutoProxyCreator advisorCreator() {
+            DefaultAdvisorAutoProxyCreator creator = new DefaultAdvisorAutoProxyCreator();
+            creator.setProxyTargetClass(true);
+            return creator;
+        }
+    }
+
+    @Test
+    void asyncBetweenTheLocksOfTwoProxiesKeepsTheInnerLock() {
+        Locking.application(AsyncAsUsual.class, SecondProxyCreator.class, Mails.class)
+                .withPropertyValues("lock.wait-time=1m")
+                .run(context -> {
+                    List<String> held = new CopyOnWriteArrayList<>();
+                    context.getBean(Mails.class).send(held);
+
+                    await().untilAsserted(() -> assertThat(held).containsExactly("mails"));
+                });
+    }
+
+    @Test
+    void secondProxyStillFailsTheStartupIfTheMethodEscapesItsLockOrFence() {
+        Locking.application(AsyncFirst.class, SecondProxyCreator.class, Mails.class)
+                .run(context ->
+                        assertThat(StartupFailure.descriptionOf(context)).contains("@Async runs inside"));
+        Locking.application(AsyncAsUsual.class, SecondProxyCreator.class, Database.class, Ledger.class)
+                .run(context -> assertThat(context.getStartupFailure())
+                        .hasStackTraceContaining("remove the application's own DefaultAdvisorAutoProxyCreator"));
     }
 
     @Test
