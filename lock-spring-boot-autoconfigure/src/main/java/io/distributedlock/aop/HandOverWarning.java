@@ -34,6 +34,8 @@ final class HandOverWarning implements MethodInterceptor {
     /** The futures of the method, which inner advice may run several times. */
     private final Queue<CompletableFuture<?>> futures = new ConcurrentLinkedQueue<>();
 
+    private volatile boolean isCancelled;
+
     HandOverWarning(LockedMethod locked, Leases leases) {
         this.locked = locked;
         this.leases = leases;
@@ -64,6 +66,12 @@ final class HandOverWarning implements MethodInterceptor {
         }
     }
 
+    /** Cancels the method's own futures. Inner advice, such as a cache, returns another, which does not do that. */
+    void cancelFutures() {
+        isCancelled = true;
+        futures.forEach(Futures::cancel);
+    }
+
     private static boolean isDone(CompletableFuture<?> future) {
         return future.toCompletableFuture().isDone(); // a minimal stage does not support isDone()
     }
@@ -87,6 +95,9 @@ final class HandOverWarning implements MethodInterceptor {
             if (result instanceof CompletableFuture<?> future) {
                 futures.removeIf(HandOverWarning::isDone); // advice that loops must not accumulate their results
                 futures.add(future);
+                if (isCancelled) {
+                    Futures.cancel(future);
+                }
             }
             boolean isStream = locked.completion() == CompletionType.MONO || locked.completion() == CompletionType.FLUX;
             return isStream && (own == null || ReactiveCall.isOfReactor(result))

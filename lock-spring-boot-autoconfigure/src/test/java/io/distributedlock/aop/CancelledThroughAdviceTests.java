@@ -1,0 +1,95 @@
+package io.distributedlock.aop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.distributedlock.LockManager;
+import io.distributedlock.Locking;
+import io.distributedlock.annotation.DistributedLock;
+import io.distributedlock.annotation.OnLoss;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.context.annotation.Bean;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableAsync;
+
+/** Advice inside the lock returns a future of its own. A cancellation still reaches that of the method. */
+class CancelledThroughAdviceTests {
+
+    @EnableAsync
+    @EnableCaching
+    static class Caching {
+
+        @Bean
+        CacheManager caches() {
+            return new ConcurrentMapCacheManager();
+        }
+    }
+
+    static class Prices {
+
+        @Cacheable("prices")
+        @DistributedLock("prices")
+        public CompletableFuture<String> load(Supplier<CompletableFuture<String>> work) {
+            return work.get();
+        }
+
+        @CacheEvict("prices")
+        @DistributedLock(name = "prices", onLoss = OnLoss.INTERRUPT)
+        public CompletableFuture<String> update(Supplier<CompletableFuture<String>> work) {
+            return work.get();
+        }
+
+        @Async
+        @CacheEvict("prices")
+        @DistributedLock(name = "prices", onLoss = OnLoss.INTERRUPT)
+        public CompletableFuture<String> updateLater(Supplier<CompletableFuture<String>> work) {
+            return work.get();
+        }
+    }
+
+    private final CompletableFuture<String> work = new CompletableFuture<>();
+
+    private void assertWorkIsCancelled(
+            BiFunction<Prices, Supplier<CompletableFuture<String>>, CompletableFuture<String>> method, boolean byLoss) {
+        Locking.application(Caching.class, Prices.class).run(context -> {
+            LockManager locks = context.getBean(LockManager.class);
+            CompletableFuture<String> call = method.apply(context.getBean(Prices.class), () -> work);
+            await().until(() -> work.getNumberOfDependents() > 0);
+
+            if (byLoss) {
+                Locking.lose("prices", locks);
+            } else {
+                call.cancel(true);
+            }
+
+            await().until(() -> call.isDone() && locks.held().isEmpty());
+            await().untilAsserted(() -> assertThat(work).isCancelled());
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void callerCancels(boolean loads) {
+        assertWorkIsCancelled(loads ? Prices::load : Prices::update, false);
+    }
+
+    @Test
+    void lossInterrupts() {
+        assertWorkIsCancelled(Prices::update, true);
+    }
+
+    @Test
+    void lossInterruptsAnAsyncMethod() {
+        assertWorkIsCancelled(Prices::updateLater, true);
+    }
+}
