@@ -7,6 +7,7 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import org.postgresql.PGConnection;
 import org.postgresql.jdbc.PgConnection;
 
@@ -24,6 +25,9 @@ final class SessionSettings {
 
     private final Connection connection;
     private final Deque<Undo> changes = new ArrayDeque<>();
+
+    /** The timeouts for table and row locks that were set in MySQL or MariaDB. */
+    private List<Object> lockTimeouts = List.of();
 
     SessionSettings(Connection connection) {
         this.connection = connection;
@@ -87,6 +91,20 @@ final class SessionSettings {
             int rowWait = dialect == SqlDialect.MARIADB ? 0 : 1; // the update of its batches cannot skip a locked row
             execute(names.formatted(1, rowWait, 0) + "concat_ws(',', nullif(@@sql_mode, ''), 'STRICT_ALL_TABLES')");
             changes.push(() -> execute((names + "'%s'").formatted(before)));
+            lockTimeouts = List.of("1", String.valueOf(rowWait));
+        }
+    }
+
+    /**
+     * With a failover URL, MariaDB's driver opens a new session during a validation, and reports no error. The id of
+     * the session would not show that, because a restarted server uses it again. PostgreSQL's driver never reconnects.
+     */
+    boolean areInEffect() {
+        try {
+            return lockTimeouts.isEmpty()
+                    || lockTimeouts.equals(List.of(read("select @@lock_wait_timeout, @@innodb_lock_wait_timeout")));
+        } catch (SQLException e) {
+            return false;
         }
     }
 
