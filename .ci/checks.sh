@@ -73,7 +73,7 @@ expect_documented_versions() { # JOURNAL
   versions=$(documented_versions)
   [ -n "$versions" ] || fail "docs/backends.md has no table of tested versions."
   while read -r product version; do
-    does_without "$product" || does_without "$product-${version%%.*}" ||
+    does_without "$product" || does_without "$product-${version%%.*}" || does_without "$product-$version" ||
       grep -q $'^SERVER\t.*'"${program[$product]}${version//./[.]}[^0-9]" "$1" || missing+=" $product $version;"
   done <<< "$versions"
   if [ -z "$missing" ]; then

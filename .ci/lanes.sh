@@ -94,6 +94,11 @@ lane_redis-zookeeper() {
 lane_etcd() {
   slow_tests_in etcd
   expect_tests $journal EtcdMixedVersionTests,EtcdStormTests
+  if ! does_without etcd-3.5 && [ -x /usr/bin/etcd ]; then
+    step "Health's warning about the etcd of Debian 12"
+    PATH=/usr/bin:$PATH build "${slow[@]}" test -Dtests.plain='any() | none()' -am -pl lock-backends/etcd -Dtest='EtcdClusterTests#versionIsChecked'
+    expect_tests $journal EtcdClusterTests
+  fi
 }
 
 lane_mongodb() {
@@ -161,7 +166,7 @@ lane_spring-boot() {
   small=LinkTests,SmokeApplicationTests
   full=$small,StarterTests,StoreTests,FeatureTests,TwoInstancesTests,JdbcSliceTests,WebMvcSliceTests,TestLocksTests
   full+=,RedissonSettingsTests,RollingMigrationTests,MovedShopTests,UnusualBeansTests,ListenerRecipeTests
-  full+=,NextRequestTests,TomcatHolderTests,JettyHolderTests
+  full+=,ForeignPropertyTests,NextRequestTests,TomcatHolderTests,JettyHolderTests
   boot3=$full,AloneTests,CoroutineAloneTests,AlwaysLockedTests,CoroutineAlwaysLockedTests,DestroyedJobTests
   if $all; then with_boot 3.5.16 $boot3,DifferentialTests; else with_boot 3.5.16 $boot3; fi
   with_boot 4.2.0 $full,DifferentialTests,SbomTests -Dsmoke.peer=3.5.16

@@ -57,7 +57,7 @@ class EtcdStormTests {
         }
     }
 
-    /** Nothing is lost with the leader. It is never paused, because etcd before 3.4.31 then revokes live leases. */
+    /** Nothing is lost with the leader. Only a supported version is paused, because others then revoke live leases. */
     @Nested
     @Tag("topologies")
     class OnCluster extends Contract {
@@ -67,13 +67,28 @@ class EtcdStormTests {
 
         @Override
         public Store store() {
-            return at(etcd.urls()).withFault("crash of the leader", () -> {
-                int leader = await().atMost(Duration.ofMinutes(1))
-                        .until(etcd::leader, OptionalInt::isPresent)
-                        .orElseThrow();
+            Store store = at(etcd.urls()).withFault("crash of the leader", () -> {
+                int leader = leader();
                 etcd.kill(leader);
                 etcd.start(leader);
             });
+            return EtcdHealthCheck.endsLeasesTooEarly(etcd.flavour().split(" ", -1)[1])
+                    ? store
+                    : store.withFault("pause of the leader", this::pauseTheLeader);
+        }
+
+        /** For longer than a session, so that the former leader resumes with leases that seem expired. */
+        private void pauseTheLeader() {
+            int leader = leader();
+            etcd.pause(leader);
+            await().pollDelay(Contract.SESSION.plusSeconds(1)).until(() -> true);
+            etcd.resume(leader);
+        }
+
+        private static int leader() {
+            return await().atMost(Duration.ofMinutes(1))
+                    .until(etcd::leader, OptionalInt::isPresent)
+                    .orElseThrow();
         }
     }
 }
