@@ -2,8 +2,11 @@ package io.distributedlock.engine;
 
 import io.distributedlock.internal.Durations;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,6 +19,9 @@ final class DeferredReleases {
 
     /** For all other locks, which callers of other instances may want. */
     private static final Duration LIMIT = Duration.ofSeconds(10);
+
+    /** Listing the waiters visits every lock, so a transaction with thousands of locks must not do it for each. */
+    private static final Duration WAITERS_VALID_FOR = Duration.ofMillis(100);
 
     /** The time for which a lease had only deferred handles. A reentry interrupts it. */
     private static final class Kept {
@@ -32,12 +38,16 @@ final class DeferredReleases {
         }
     }
 
-    /** The leases that have a deferred handle. */
-    private final Map<ActiveLease, Kept> leases = new ConcurrentHashMap<>();
+    /** The waiting calls by lock name, at one time. */
+    private record Waiting(long time, Map<String, List<ResolvedRequest>> byName) {}
+
+    /** The leases that have a deferred handle, by name. Only readers and permits share a name. */
+    private final Map<String, Map<ActiveLease, Kept>> byName = new ConcurrentHashMap<>();
 
     private final WarnedPlaces warned = new WarnedPlaces();
     private final LocalQueues queues;
     private final EngineClock clock;
+    private volatile @Nullable Waiting waiting;
 
     DeferredReleases(LocalQueues queues, EngineClock clock) {
         this.queues = queues;
@@ -51,23 +61,31 @@ final class DeferredReleases {
      */
     void update(LeaseHandle handle, int deferred) {
         ActiveLease lease = handle.lease();
-        if (deferred > 0 || (!leases.isEmpty() && leases.containsKey(lease))) {
+        if (deferred > 0 || (!byName.isEmpty() && leasesOf(lease.name()).containsKey(lease))) {
             long now = clock.nanos();
             int open = lease.openHandles();
-            leases.compute(lease, (same, known) -> {
-                Kept kept = known == null ? new Kept(handle) : known;
+            byName.compute(lease.name(), (name, known) -> {
+                Map<ActiveLease, Kept> leases = known == null ? new ConcurrentHashMap<>(2) : known;
+                Kept kept = leases.computeIfAbsent(lease, first -> new Kept(handle));
                 kept.nanos = kept.isOnlyKept ? kept.nanos + now - kept.updated : kept.nanos;
                 kept.updated = now;
                 kept.handles += deferred;
                 kept.isOnlyKept = kept.handles == open;
-                return kept.handles > 0 && open > 0 ? kept : null;
+                if (kept.handles <= 0 || open == 0) {
+                    leases.remove(lease);
+                }
+                return leases.isEmpty() ? null : leases;
             });
         }
     }
 
+    private Map<ActiveLease, Kept> leasesOf(String name) {
+        return byName.getOrDefault(name, Map.of());
+    }
+
     /** Called when a caller has stopped waiting without the lock. */
     void refused(ResolvedRequest request) {
-        leases.forEach((lease, kept) -> {
+        leasesOf(request.name()).forEach((lease, kept) -> {
             if (kept.isOnlyKept && excludes(lease, request)) {
                 kept.hasRefused = true;
             }
@@ -78,17 +96,17 @@ final class DeferredReleases {
     void warnIfKeptLong(LeaseHandle handle) {
         update(handle, 0);
         ActiveLease lease = handle.lease();
-        Kept kept = leases.get(lease);
+        Kept kept = leasesOf(lease.name()).get(lease);
         if (kept == null || kept.first != handle || kept.nanos < LIMIT_IF_WANTED.toNanos()) {
             return;
         }
         boolean isWanted = kept.hasRefused
-                || queues.waitersFor(lease.name()).anyMatch(waiter -> excludes(lease, waiter.request()));
+                || waitersFor(lease.name()).stream().anyMatch(request -> excludes(lease, request));
         if ((isWanted || kept.nanos >= LIMIT.toNanos()) && warned.add(lease)) {
             log.warn(
                     "Lock '{}' stayed held for {} after unlock() or close(){}, because the transaction at {} went on."
                             + " If the lock protects that transaction's writes, shorten the transaction."
-                            + " If not, call release() on its Lease instead. For a Lock, also one of a LockRegistry,"
+                            + " If not, use acquire, and call release() on the Lease. For a Lock, also of a LockRegistry,"
                             + " get that Lease with LockManager.current(name) right after locking{}",
                     lease.name(),
                     Durations.approximately(Duration.ofNanos(kept.nanos)),
@@ -98,7 +116,17 @@ final class DeferredReleases {
         }
     }
 
+    private List<ResolvedRequest> waitersFor(String name) {
+        Waiting known = waiting;
+        if (known == null || clock.nanos() - known.time() > WAITERS_VALID_FOR.toNanos()) {
+            Map<String, List<ResolvedRequest>> all = queues.waiters().stream().map(Waiter::request).collect(Collectors.groupingBy(ResolvedRequest::name));
+            known = new Waiting(clock.nanos(), all);
+            waiting = known;
+        }
+        return known.byName().getOrDefault(name, List.of());
+    }
+
     private static boolean excludes(ActiveLease lease, ResolvedRequest request) {
-        return lease.name().equals(request.name()) && !(lease.request().isReadLock() && request.isReadLock());
+        return !(lease.request().isReadLock() && request.isReadLock());
     }
 }

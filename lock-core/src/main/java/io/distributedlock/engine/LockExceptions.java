@@ -111,7 +111,7 @@ final class LockExceptions {
                 name,
                 ("Could not acquire lock '%s' because of a deadlock: %s."
                                 + " Acquire the locks in the same order everywhere, or together with acquireAll()."
-                                + " A transaction keeps each lock until it completes, even after unlock() or close()")
+                                + " Inside a transaction, even unlock() and close() keep a lock until the commit")
                         .formatted(name, cycle));
     }
 
@@ -172,8 +172,8 @@ final class LockExceptions {
     LockLostException lostAndOpen(ActiveLease lease) {
         return lost(
                 lease.loss(),
-                ". Its lease is still open, and fails the transactions of its thread or servlet request until it is"
-                        + " closed: close or unlock it even after a loss, as withLock does"
+                ". If later transactions of this thread or request fail too, your code has left the lease open:"
+                        + " close or unlock it even after a loss"
                         + CallSites.acquiredAt(lease));
     }
 
@@ -211,7 +211,7 @@ final class LockExceptions {
         return new IllegalStateException(
                 ("Cannot upgrade lock '%s' from shared to exclusive: this call would wait for itself."
                                 + " Acquire the exclusive lock first, or close the shared lease."
-                                + " A transaction keeps that lease after unlock() or close(), but not after release()")
+                                + " Inside a transaction, unlock() and close() keep that lease, so call its release()")
                         .formatted(name));
     }
 

@@ -23,11 +23,16 @@ record OutageLog(LockBackend backend, Outages outages, LockExceptions failures, 
         }
     }
 
-    /** Called periodically for a call that keeps waiting, as {@code lock()} does. */
-    void callWaits(String name) {
-        Outage outage = outages.confirmed(name);
-        if (outage != null && outage.duration(clock.nanos()).compareTo(LONG_OUTAGE) >= 0) {
-            warnIfDue(name, outage);
+    /**
+     * Called periodically for a call that keeps waiting, as {@code lock()} does. Its own wait counts too, because a
+     * queued call notices an outage late. Jobs and elections always wait for long.
+     */
+    void callWaits(Waiter waiter) {
+        Outage outage = outages.confirmed(waiter.name());
+        long now = clock.nanos();
+        boolean hasWaited = !waiter.request().isJobOrElection() && waiter.waited(now).compareTo(LONG_OUTAGE) >= 0;
+        if (outage != null && (hasWaited || outage.duration(now).compareTo(LONG_OUTAGE) >= 0)) {
+            warnIfDue(waiter.name(), outage);
         }
     }
 

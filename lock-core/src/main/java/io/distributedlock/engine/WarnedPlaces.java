@@ -11,6 +11,9 @@ final class WarnedPlaces {
 
     private final Set<String> places = ConcurrentHashMap.newKeySet();
 
+    /** Callers whose warning has named no acquisition. The next one that is recorded is probably the same. */
+    private final Set<String> withoutAcquisition = ConcurrentHashMap.newKeySet();
+
     /**
      * Remembers the calling code, and the code that acquired the lease. The latter is not always recorded.
      *
@@ -21,7 +24,11 @@ final class WarnedPlaces {
             return false;
         }
         String acquiredAt = CallSites.acquiredAt(lease);
-        boolean isNew = places.add(CallSites.caller());
-        return (!acquiredAt.isEmpty() && places.add(acquiredAt)) || isNew;
+        String caller = CallSites.caller();
+        boolean isNew = places.add(caller);
+        if (acquiredAt.isEmpty()) {
+            return isNew && withoutAcquisition.add(caller);
+        }
+        return (places.add(acquiredAt) && !withoutAcquisition.remove(caller)) || isNew;
     }
 }

@@ -69,7 +69,7 @@ class DeadlockTests extends EngineFixture {
                 .hasMessageContaining("this call has 'b' and waits for 'a'")
                 .hasMessageContaining("has 'a' and waits for 'b'")
                 .hasMessageContaining("acquireAll()")
-                .hasMessageContaining("A transaction keeps each lock");
+                .hasMessageContaining("Inside a transaction");
         two.end();
         first.join().close();
         one.end();

@@ -161,6 +161,23 @@ class OutageTests extends EngineFixture {
     }
 
     @Test
+    void callThatHasWaitedForLongGetsItsOutageLoggedAtOnceButAnElectionDoesNot() {
+        Lease holder = other.acquireAsync(order.maxHoldTime(ofMinutes(5))).join();
+        CallOptions.ELECTION.applyTo(() -> call(order.waitTime(ofMinutes(10))));
+        time.pass(ofSeconds(20));
+        traffic(Line.DOWN, 4);
+        traffic(Line.UP, 2);
+        assertThat(log.lines()).noneMatch(line -> line.contains("has been failing"));
+
+        call(order.waitTime(ofMinutes(10)));
+        time.pass(ofSeconds(10));
+        traffic(Line.DOWN, 4);
+
+        assertThat(log.lines()).anyMatch(line -> line.contains("has been failing for 3"));
+        holder.close();
+    }
+
+    @Test
     void outageIsNotLoggedIfNoCallWaitsAnyMore() {
         backend.line = Line.DOWN;
         CompletableFuture<Lease> call = call(order.waitTime(ofMinutes(10)));

@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.locks.Lock;
+import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -150,6 +151,16 @@ class LongTransactionTests {
                 .singleElement()
                 .asString()
                 .doesNotContain("wanted");
+    }
+
+    /** The group is closed in reverse order, and only its first acquisitions are recorded. */
+    @Test
+    void largeGroupIsReportedOnce() {
+        assertThat(runInTransaction(() -> {
+                    locks.acquireAll(IntStream.range(0, 300).mapToObj(i -> LockRequest.of("item:" + i)).toList()).close();
+                    work(10_000);
+                }))
+                .hasSize(1);
     }
 
     @Test

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
+import org.springframework.boot.web.servlet.ServletContextInitializer;
 import org.springframework.boot.web.servlet.ServletListenerRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.Ordered;
@@ -43,7 +45,7 @@ abstract class HolderContract {
     /** The lock that a subclass takes in a valve or handler, which the container calls before all listeners. */
     static final String CONTAINER = "container";
 
-    private static final List<String> LISTENERS = List.of("bean-listener", "first-listener", "scanned-listener");
+    private static final List<String> LISTENERS = List.of("added-listener", "bean-listener", "first-listener", "scanned-listener");
 
     @RestController
     static class Pages {
@@ -83,6 +85,25 @@ abstract class HolderContract {
     }
 
     static class Holders {
+
+        final List<String> filtersBeforeItsInitializer = new CopyOnWriteArrayList<>();
+
+        /** As Spring Security registers its filter. */
+        @Bean
+        FilterRegistrationBean<Filter> orderedFilter() {
+            var filter = new FilterRegistrationBean<Filter>(
+                    (request, response, chain) -> chain.doFilter(request, response));
+            filter.setOrder(-100);
+            return filter;
+        }
+
+        @Bean
+        ServletContextInitializer initializer() {
+            return container -> {
+                filtersBeforeItsInitializer.addAll(container.getFilterRegistrations().keySet());
+                container.addListener(new ScannedListener("added-listener"));
+            };
+        }
 
         @Bean
         ServletRequestListener beanListener() {
@@ -177,7 +198,7 @@ abstract class HolderContract {
 
         assertThat(seen)
                 .hasSize(path.equals("/page") ? 1 : 2)
-                .allSatisfy(names -> assertThat(names).containsAll(LISTENERS).contains("filter", "interceptor"));
+                .allSatisfy(names -> assertThat(names).containsAll(LISTENERS).contains(CONTAINER, "filter", "interceptor"));
     }
 
     @Test
@@ -189,12 +210,34 @@ abstract class HolderContract {
                 .satisfies(names -> assertThat(names).containsAll(LISTENERS).contains("failed"));
     }
 
-    /** As the upgrade guide says. */
+    /** Whether a lock around the listeners survives an earlier asynchronous request, as the upgrade guide says. */
+    abstract boolean reportsTheEndOfAnAsyncDispatch();
+
     @Test
-    void lockOfAValveOrHandlerIsHeldButNotTheRequests() {
-        assertThat(server.inRequest(() -> locks.current(CONTAINER))).isEmpty();
-        assertThat(server.inRequest(() -> locks.inspect(CONTAINER).holders())).hasSize(1);
+    void holdersKeepTheirLocksAfterARequestThatHasLeftALeaseOpen() {
+        Lease left = server.inRequest(() -> locks.acquire(LockRequest.of("left")));
+        assertThat(server.inNextRequest(this::ownLocks))
+                .containsAll(LISTENERS)
+                .contains(CONTAINER)
+                .doesNotContain("left");
+        left.close();
+
+        left = server.inAsyncRequest(() -> locks.acquire(LockRequest.of("left")));
+        List<String> next = server.inNextRequest(this::ownLocks);
+        assertThat(next).containsAll(LISTENERS).doesNotContain("left");
+        assertThat(next.contains(CONTAINER) || !reportsTheEndOfAnAsyncDispatch()).isTrue();
+        left.close();
         await("all releases").until(() -> locks.held().isEmpty());
+    }
+
+    private List<String> ownLocks() {
+        return locks.currentAll().stream().map(Lease::name).toList();
+    }
+
+    @Test
+    void initializersOfTheApplicationStillRunAfterItsOrderedFilters() {
+        assertThat(server.context.getBean(Holders.class).filtersBeforeItsInitializer)
+                .contains("orderedFilter");
     }
 
     @Test

@@ -22,12 +22,21 @@ public class ScannedListener implements ServletRequestListener {
 
     @Override
     public void requestInitialized(ServletRequestEvent event) {
-        locks(event).asLock(name).lock();
+        if (isBlocking(event)) {
+            locks(event).asLock(name).lock();
+        }
     }
 
     @Override
     public void requestDestroyed(ServletRequestEvent event) {
-        locks(event).asLock(name).unlock();
+        if (isBlocking(event)) {
+            locks(event).asLock(name).unlock();
+        }
+    }
+
+    /** An asynchronous request may end on another thread, which could not unlock. */
+    private static boolean isBlocking(ServletRequestEvent event) {
+        return event.getServletRequest().getParameter("async") == null;
     }
 
     private static LockManager locks(ServletRequestEvent event) {

@@ -36,6 +36,11 @@ class TomcatHolderTests extends HolderContract {
     }
 
     @Override
+    boolean reportsTheEndOfAnAsyncDispatch() {
+        return false;
+    }
+
+    @Override
     Class<?> container() {
         return Tomcat.class;
     }

@@ -15,7 +15,6 @@ import java.util.function.Predicate;
 public abstract class EngineWiring {
 
     private static volatile Function<LockManager, Optional<EngineWiring>> access = manager -> Optional.empty();
-    private static volatile Runnable detach = () -> {};
 
     /** A lease that knows the fencing epoch of its engine's application. */
     public interface WithEpoch {
@@ -32,17 +31,8 @@ public abstract class EngineWiring {
     }
 
     /** Called once, when the engine's class is initialized. */
-    public static void provide(Function<LockManager, Optional<EngineWiring>> ofEngine, Runnable detachThread) {
+    public static void provide(Function<LockManager, Optional<EngineWiring>> ofEngine) {
         access = ofEngine;
-        detach = detachThread;
-    }
-
-    /**
-     * Detaches the calling thread from the open leases of all engines, because it begins unrelated work. The leases
-     * stay open and are renewed.
-     */
-    public static void detachThread() {
-        detach.run();
     }
 
     /** Returns the wiring of a manager; empty if it is not an engine. */

@@ -15,6 +15,11 @@ class JettyHolderTests extends HolderContract {
     }
 
     @Override
+    boolean reportsTheEndOfAnAsyncDispatch() {
+        return true;
+    }
+
+    @Override
     Class<?> container() {
         return Jetty.class;
     }
