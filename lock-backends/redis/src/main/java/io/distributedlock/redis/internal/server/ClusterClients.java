@@ -61,17 +61,24 @@ public final class ClusterClients implements AutoCloseable {
                         + present.getClass().getSimpleName());
     }
 
-    synchronized RedisClient forServers() {
-        RedisClusterClient client = cluster();
-        if (forServers == null || madeLike != client) {
-            shutDown(forServers);
-            forServers = RedisClient.create(client.getResources());
-            forServers.setOptions(client.getOptions());
-            madeLike = client;
+    RedisClient forServers() {
+        RedisClient replaced = null;
+        RedisClient current;
+        synchronized (this) {
+            RedisClusterClient client = cluster();
+            if (forServers == null || madeLike != client) {
+                replaced = forServers;
+                forServers = RedisClient.create(client.getResources());
+                forServers.setOptions(client.getOptions());
+                madeLike = client;
+            }
+            current = forServers;
         }
-        return forServers;
+        shutDown(replaced);
+        return current;
     }
 
+    /** Must be called without the monitor, which one of the client's threads may be waiting for. */
     private static void shutDown(@Nullable RedisClient client) {
         if (client != null) {
             LazyClient.shutDown(client);
@@ -85,7 +92,7 @@ public final class ClusterClients implements AutoCloseable {
             closed = true;
             present = forServers;
         }
-        shutDown(present); // without the monitor, which one of the client's threads may be waiting for
+        shutDown(present);
         if (own != null) {
             own.close();
         }
