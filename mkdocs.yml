@@ -26,6 +26,7 @@ exclude_docs: |
   !/site/extra.css
 not_in_nav: |
   /adr/0*.md
+  /upgrading.md
 validation:
   omitted_files: warn
   absolute_links: warn
@@ -46,13 +47,13 @@ nav:
       - getting-started.md
       - efficiency-or-correctness.md
       - backends.md
-      - stacks.md
       - sample.md
   - Locking:
       - names.md
       - waiting.md
       - holding.md
       - fencing.md
+      - fencing-other-resources.md
       - asynchronous-methods.md
       - locks-in-code.md
   - Jobs:
@@ -66,6 +67,7 @@ nav:
   - Operate:
       - operations.md
       - operations/runbook.md
+      - stacks.md
       - operations/redis.md
       - operations/redis-quorum.md
       - operations/zookeeper.md
@@ -85,10 +87,10 @@ nav:
       - reference/holding.md
       - reference/asynchronous.md
       - reference/digests.md
+      - reference/properties.md
       - reference/stores.md
       - reference/drivers.md
       - versions.md
-      - upgrading.md
       - glossary.md
   - Background:
       - Comparison: comparison.md
