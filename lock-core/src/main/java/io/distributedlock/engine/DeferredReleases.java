@@ -100,8 +100,8 @@ final class DeferredReleases {
         if (kept == null || kept.first != handle || kept.nanos < LIMIT_IF_WANTED.toNanos()) {
             return;
         }
-        boolean isWanted = kept.hasRefused
-                || waitersFor(lease.name()).stream().anyMatch(request -> excludes(lease, request));
+        boolean isWanted =
+                kept.hasRefused || waitersFor(lease.name()).stream().anyMatch(request -> excludes(lease, request));
         if ((isWanted || kept.nanos >= LIMIT.toNanos()) && warned.add(lease)) {
             log.warn(
                     "Lock '{}' stayed held for {} after unlock() or close(){}, because the transaction at {} went on."
@@ -119,7 +119,9 @@ final class DeferredReleases {
     private List<ResolvedRequest> waitersFor(String name) {
         Waiting known = waiting;
         if (known == null || clock.nanos() - known.time() > WAITERS_VALID_FOR.toNanos()) {
-            Map<String, List<ResolvedRequest>> all = queues.waiters().stream().map(Waiter::request).collect(Collectors.groupingBy(ResolvedRequest::name));
+            Map<String, List<ResolvedRequest>> all = queues.waiters().stream()
+                    .map(Waiter::request)
+                    .collect(Collectors.groupingBy(ResolvedRequest::name));
             known = new Waiting(clock.nanos(), all);
             waiting = known;
         }

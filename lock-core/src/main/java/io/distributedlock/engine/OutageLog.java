@@ -30,7 +30,8 @@ record OutageLog(LockBackend backend, Outages outages, LockExceptions failures, 
     void callWaits(Waiter waiter) {
         Outage outage = outages.confirmed(waiter.name());
         long now = clock.nanos();
-        boolean hasWaited = !waiter.request().isJobOrElection() && waiter.waited(now).compareTo(LONG_OUTAGE) >= 0;
+        boolean hasWaited =
+                !waiter.request().isJobOrElection() && waiter.waited(now).compareTo(LONG_OUTAGE) >= 0;
         if (outage != null && (hasWaited || outage.duration(now).compareTo(LONG_OUTAGE) >= 0)) {
             warnIfDue(waiter.name(), outage);
         }

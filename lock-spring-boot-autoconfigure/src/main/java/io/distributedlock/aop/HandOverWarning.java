@@ -1,6 +1,5 @@
 package io.distributedlock.aop;
 
-import io.distributedlock.aop.declaration.CompletionType;
 import io.distributedlock.aop.declaration.LockedMethod;
 import java.util.Collections;
 import java.util.Queue;
@@ -48,7 +47,7 @@ final class HandOverWarning implements MethodInterceptor {
      */
     static void attach(MethodInvocation call, @Nullable HandOverWarning check) {
         if (call instanceof ProxyMethodInvocation proxied) {
-            proxied.setUserAttribute(LockInterceptor.class.getName(), check);
+            proxied.setUserAttribute(LockInterceptor.METHOD_CHECK, check);
         }
     }
 
@@ -99,8 +98,7 @@ final class HandOverWarning implements MethodInterceptor {
                     Futures.cancel(future);
                 }
             }
-            boolean isStream = locked.completion() == CompletionType.MONO || locked.completion() == CompletionType.FLUX;
-            return isStream && (own == null || ReactiveCall.isOfReactor(result))
+            return locked.completion().isStream() && (own == null || ReactiveCall.isOfReactor(result))
                     ? ReactiveCall.beforeEnd(call.getMethod(), locked, result, check)
                     : result;
         } finally {

@@ -157,7 +157,10 @@ class LongTransactionTests {
     @Test
     void largeGroupIsReportedOnce() {
         assertThat(runInTransaction(() -> {
-                    locks.acquireAll(IntStream.range(0, 300).mapToObj(i -> LockRequest.of("item:" + i)).toList()).close();
+                    locks.acquireAll(IntStream.range(0, 300)
+                                    .mapToObj(i -> LockRequest.of("item:" + i))
+                                    .toList())
+                            .close();
                     work(10_000);
                 }))
                 .hasSize(1);

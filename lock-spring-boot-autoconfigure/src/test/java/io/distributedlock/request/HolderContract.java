@@ -45,7 +45,8 @@ abstract class HolderContract {
     /** The lock that a subclass takes in a valve or handler, which the container calls before all listeners. */
     static final String CONTAINER = "container";
 
-    private static final List<String> LISTENERS = List.of("added-listener", "bean-listener", "first-listener", "scanned-listener");
+    private static final List<String> LISTENERS =
+            List.of("added-listener", "bean-listener", "first-listener", "scanned-listener");
 
     @RestController
     static class Pages {
@@ -91,8 +92,8 @@ abstract class HolderContract {
         /** As Spring Security registers its filter. */
         @Bean
         FilterRegistrationBean<Filter> orderedFilter() {
-            var filter = new FilterRegistrationBean<Filter>(
-                    (request, response, chain) -> chain.doFilter(request, response));
+            var filter =
+                    new FilterRegistrationBean<Filter>((request, response, chain) -> chain.doFilter(request, response));
             filter.setOrder(-100);
             return filter;
         }
@@ -100,7 +101,8 @@ abstract class HolderContract {
         @Bean
         ServletContextInitializer initializer() {
             return container -> {
-                filtersBeforeItsInitializer.addAll(container.getFilterRegistrations().keySet());
+                filtersBeforeItsInitializer.addAll(
+                        container.getFilterRegistrations().keySet());
                 container.addListener(new ScannedListener("added-listener"));
             };
         }
@@ -198,7 +200,8 @@ abstract class HolderContract {
 
         assertThat(seen)
                 .hasSize(path.equals("/page") ? 1 : 2)
-                .allSatisfy(names -> assertThat(names).containsAll(LISTENERS).contains(CONTAINER, "filter", "interceptor"));
+                .allSatisfy(
+                        names -> assertThat(names).containsAll(LISTENERS).contains(CONTAINER, "filter", "interceptor"));
     }
 
     @Test
@@ -225,7 +228,8 @@ abstract class HolderContract {
         left = server.inAsyncRequest(() -> locks.acquire(LockRequest.of("left")));
         List<String> next = server.inNextRequest(this::ownLocks);
         assertThat(next).containsAll(LISTENERS).doesNotContain("left");
-        assertThat(next.contains(CONTAINER) || !reportsTheEndOfAnAsyncDispatch()).isTrue();
+        assertThat(next.contains(CONTAINER) || !reportsTheEndOfAnAsyncDispatch())
+                .isTrue();
         left.close();
         await("all releases").until(() -> locks.held().isEmpty());
     }

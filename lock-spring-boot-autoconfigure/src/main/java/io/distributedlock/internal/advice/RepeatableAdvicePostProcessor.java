@@ -147,7 +147,7 @@ public final class RepeatableAdvicePostProcessor implements SmartInstantiationAw
 
         /** The lock leaves a check in the invocation, which has to run inside all other advice. */
         private static @Nullable Object checkedMethod(MethodInvocation call) throws Throwable {
-            return ((ProxyMethodInvocation) call).getUserAttribute(LockInterceptor.class.getName())
+            return ((ProxyMethodInvocation) call).getUserAttribute(LockInterceptor.METHOD_CHECK)
                             instanceof MethodInterceptor check
                     ? check.invoke(call)
                     : call.proceed();

@@ -61,7 +61,8 @@ abstract class ServerProcess {
 
     /**
      * Launching a freshly unpacked binary can fail with "text file busy": a process that another test forked meanwhile
-     * inherited the open file, and keeps it until it execs. JDK 17 reports that as "error=26", and JDK 27 as "error: 26".
+     * inherited the open file, and keeps it until it execs. JDK 17 reports that as "error=26", and JDK 27 as
+     * "error: 26".
      */
     static <T> T whenExecutable(String name, Callable<T> launch) {
         return await("start of " + name)
