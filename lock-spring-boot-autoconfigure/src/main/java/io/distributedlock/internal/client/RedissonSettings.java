@@ -15,6 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.beans.BeansException;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -45,14 +46,17 @@ public final class RedissonSettings {
     /** @param bean the client's bean name, for messages */
     RedissonSettings(String bean, Object client) {
         this.bean = bean;
-        Object settings = call(client, "getConfig");
-        if (settings == null) {
+        try {
+            this.config = Objects.requireNonNull(call(client, "getConfig"));
+            this.servers = Objects.requireNonNull(servers());
+        } catch (InvalidLockConfigurationException | BeansException explained) {
+            throw explained;
+        } catch (RuntimeException e) {
             throw new InvalidLockConfigurationException(
-                    "The Redisson client '%s' has no configuration, so it is probably a mock".formatted(bean),
-                    "Set lock.backend=memory in this test");
+                    "The Redisson client '%s' has no readable configuration, as with a mock".formatted(bean),
+                    "In a test, set lock.backend=memory. Otherwise set lock.redis.url",
+                    e);
         }
-        this.config = settings;
-        this.servers = Objects.requireNonNull(servers());
     }
 
     public static void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
