@@ -1,10 +1,12 @@
 package io.distributedlock.aop;
 
+import io.distributedlock.aop.declaration.CompletionType;
 import io.distributedlock.aop.declaration.LockedMethod;
 import java.util.Collections;
 import java.util.Queue;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -81,6 +83,9 @@ final class HandOverWarning implements MethodInterceptor {
         LockScope own = scope != null && scope.locked().equals(locked) ? scope : null;
         if (own != null && !own.leases().equals(leases)) {
             return call.proceed(); // concurrent attempts of one call share its attributes, and this check is another's
+        }
+        if (isCancelled && locked.completion() == CompletionType.FUTURE) {
+            return CompletableFuture.failedFuture(new CancellationException()); // advice retries without the locks
         }
         // With context propagation, the scope also reaches threads for which the call does not wait.
         Runnable check = () -> {

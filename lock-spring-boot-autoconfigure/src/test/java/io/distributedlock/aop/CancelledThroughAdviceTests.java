@@ -8,8 +8,12 @@ import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.OnLoss;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import org.aspectj.lang.ProceedingJoinPoint;
+import org.aspectj.lang.annotation.Around;
+import org.aspectj.lang.annotation.Aspect;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -81,6 +85,41 @@ class CancelledThroughAdviceTests {
     @ValueSource(booleans = {true, false})
     void callerCancels(boolean loads) {
         assertWorkIsCancelled(loads ? Prices::load : Prices::update, false);
+    }
+
+    /** Without an order, it runs inside the lock. */
+    @Aspect
+    static class Retries {
+
+        @Around("execution(* *..CancelledThroughAdviceTests.Prices.load(..))")
+        public Object retryOnce(ProceedingJoinPoint call) {
+            return attempt(call).exceptionallyCompose(failure -> attempt(call));
+        }
+
+        private static CompletableFuture<Object> attempt(ProceedingJoinPoint call) {
+            try {
+                return ((CompletableFuture<?>) call.proceed()).thenApply(value -> value);
+            } catch (Throwable e) {
+                return CompletableFuture.failedFuture(e);
+            }
+        }
+    }
+
+    @Test
+    void retryInsideTheLockDoesNotStartACancelledMethodAgain() {
+        AtomicInteger starts = new AtomicInteger();
+        Locking.application(Retries.class, Prices.class).run(context -> {
+            CompletableFuture<String> call = context.getBean(Prices.class).load(() -> {
+                starts.incrementAndGet();
+                return work;
+            });
+            await().until(() -> work.getNumberOfDependents() > 0);
+
+            call.cancel(true);
+
+            await().until(() -> context.getBean(LockManager.class).held().isEmpty());
+            assertThat(starts).hasValue(1);
+        });
     }
 
     @Test

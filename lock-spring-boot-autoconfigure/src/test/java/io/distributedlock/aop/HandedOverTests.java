@@ -7,6 +7,7 @@ import io.distributedlock.LockManager;
 import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.Guarantee;
+import io.distributedlock.annotation.OnContention;
 import io.distributedlock.aop.declaration.StartupFailure;
 import io.distributedlock.fencing.Fence;
 import io.distributedlock.fencing.jdbc.JdbcFence;
@@ -449,6 +450,21 @@ class HandedOverTests {
 
                     await().untilAsserted(() -> assertThat(held).containsExactly("mails"));
                 });
+    }
+
+    static class Previews {
+        @Async
+        @DistributedLock(name = "previews", onContention = OnContention.SKIP)
+        public void render() {}
+    }
+
+    @Test
+    void methodThatItsOuterLockCouldSkipIsReported(CapturedOutput log) {
+        String warning = "may be skipped because of its own lock";
+        Locking.application(AsyncAsUsual.class, Previews.class)
+                .run(context -> assertThat(log).doesNotContain(warning));
+        Locking.application(AsyncAsUsual.class, SecondProxyCreator.class, Mails.class, Previews.class)
+                .run(context -> assertThat(log).containsOnlyOnce(warning).contains("Previews.render() " + warning));
     }
 
     @Test
