@@ -57,11 +57,11 @@ class MariaDbBatchTests {
         }
     }
 
+    /** On 11.8, a health check and a batch of the cleanup create one each, and on 10.11 they create none. */
     @Test
     void locksCreateNoTemporaryTableOnDisk() throws Exception {
         long before = temporaryTablesOnDisk();
         try (Client client = Client.of(database)) {
-            client.check();
             write(new Write("a", 0, 1, ""), new Write("b", 0, 2, ""));
             List<LockGrant> held = new ArrayList<>();
             for (int i = 0; i < 20; i++) {
@@ -71,10 +71,14 @@ class MariaDbBatchTests {
             for (LockGrant grant : held) {
                 client.release(grant);
             }
+            assertThat(temporaryTablesOnDisk()).isEqualTo(before);
+
+            client.check();
             client.backend().deleteUnused(Duration.ZERO);
         }
 
-        assertThat(temporaryTablesOnDisk()).isEqualTo(before);
+        boolean isVersion10 = database.count("dual where version() like '10.%'") == 1;
+        assertThat(temporaryTablesOnDisk() - before).isLessThanOrEqualTo(isVersion10 ? 0 : 2);
     }
 
     @Test
