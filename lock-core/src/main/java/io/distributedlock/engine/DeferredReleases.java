@@ -27,7 +27,7 @@ final class DeferredReleases {
     private static final class Kept {
         private final LeaseHandle first;
         private int handles;
-        private long updated;
+        private volatile long updated;
         private volatile boolean isOnlyKept;
         private volatile long nanos;
         private volatile boolean hasRefused;
@@ -35,6 +35,10 @@ final class DeferredReleases {
         /** @param first the handle of the outermost transaction, which ends last */
         Kept(LeaseHandle first) {
             this.first = first;
+        }
+
+        long nanosAt(long now) {
+            return isOnlyKept ? nanos + now - updated : nanos;
         }
     }
 
@@ -62,12 +66,12 @@ final class DeferredReleases {
     void update(LeaseHandle handle, int deferred) {
         ActiveLease lease = handle.lease();
         if (deferred > 0 || (!byName.isEmpty() && leasesOf(lease.name()).containsKey(lease))) {
-            long now = clock.nanos();
             int open = lease.openHandles();
+            long now = open == 0 ? 0 : clock.nanos(); // the lease has ended, so its time does not matter
             byName.compute(lease.name(), (name, known) -> {
                 Map<ActiveLease, Kept> leases = known == null ? new ConcurrentHashMap<>(2) : known;
                 Kept kept = leases.computeIfAbsent(lease, first -> new Kept(handle));
-                kept.nanos = kept.isOnlyKept ? kept.nanos + now - kept.updated : kept.nanos;
+                kept.nanos = kept.nanosAt(now);
                 kept.updated = now;
                 kept.handles += deferred;
                 kept.isOnlyKept = kept.handles == open;
@@ -94,22 +98,22 @@ final class DeferredReleases {
 
     /** Called on the transaction's thread, before its commit or rollback. */
     void warnIfKeptLong(LeaseHandle handle) {
-        update(handle, 0);
         ActiveLease lease = handle.lease();
         Kept kept = leasesOf(lease.name()).get(lease);
-        if (kept == null || kept.first != handle || kept.nanos < LIMIT_IF_WANTED.toNanos()) {
+        long nanos = kept == null || kept.first != handle ? 0 : kept.nanosAt(clock.nanos());
+        if (kept == null || nanos < LIMIT_IF_WANTED.toNanos()) {
             return;
         }
         boolean isWanted =
                 kept.hasRefused || waitersFor(lease.name()).stream().anyMatch(request -> excludes(lease, request));
-        if ((isWanted || kept.nanos >= LIMIT.toNanos()) && warned.add(lease)) {
+        if ((isWanted || nanos >= LIMIT.toNanos()) && warned.add(lease)) {
             log.warn(
                     "Lock '{}' stayed held for {} after unlock() or close(){}, because the transaction at {} went on."
                             + " If the lock protects that transaction's writes, shorten the transaction."
                             + " If not, use acquire, and call release() on the Lease. For a Lock, also of a LockRegistry,"
                             + " get that Lease with LockManager.current(name) right after locking{}",
                     lease.name(),
-                    Durations.approximately(Duration.ofNanos(kept.nanos)),
+                    Durations.approximately(Duration.ofNanos(nanos)),
                     isWanted ? " while another call wanted it" : "",
                     CallSites.caller(),
                     CallSites.acquiredAt(lease));

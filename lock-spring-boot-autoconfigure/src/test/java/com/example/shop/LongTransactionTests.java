@@ -33,6 +33,8 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -246,12 +248,13 @@ class LongTransactionTests {
     @Test
     void slowCommitIsSilent() {
         assertThat(runInTransaction(() -> {
-                    TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                    manager.addListener(new TransactionExecutionListener() {
                         @Override
-                        public void beforeCommit(boolean readOnly) {
+                        public void beforeCommit(TransactionExecution committing) {
                             work(20_000);
                         }
-
+                    });
+                    TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                         @Override
                         public void afterCommit() {
                             work(20_000);

@@ -26,7 +26,7 @@ public abstract class EngineWiring {
     /** A lease whose release a transaction can defer. */
     public interface Deferrable {
 
-        /** Called when the transaction's code has ended, before its commit or rollback. */
+        /** Called right before its commit or rollback. */
         void transactionEnds();
     }
 
