@@ -14,6 +14,7 @@ import io.distributedlock.testserver.PostgresServerExtension;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Nested;
@@ -44,12 +46,16 @@ class ReplacedConnectionTests {
         private final TestDatabase admin = new TestDatabase(postgres.url());
         private final AtomicReference<String> user = new AtomicReference<>("test");
         private final AtomicBoolean nextLoginHangs = new AtomicBoolean();
+        private final AtomicLong refusesUntil = new AtomicLong(System.nanoTime());
         private final CountDownLatch testEnded = new CountDownLatch(1);
 
         private final DataSource database = (DataSource) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {DataSource.class}, (proxy, method, arguments) -> {
                     if (method.getName().equals("getConnection") && nextLoginHangs.getAndSet(false)) {
+                        refusesUntil.set(System.nanoTime() + TimeUnit.SECONDS.toNanos(4));
                         testEnded.await();
+                    } else if (method.getName().equals("getConnection") && refusesUntil.get() - System.nanoTime() > 0) {
+                        throw new SQLException("Connection refused", "08001");
                     }
                     String url = postgres.url().replace("user=test", "user=" + user.get());
                     return method.invoke(new TestDatabase(url), arguments);
@@ -97,7 +103,7 @@ class ReplacedConnectionTests {
 
         @Test
         @Execution(ExecutionMode.SAME_THREAD)
-        void firstLoginAfterABrokenConnectionHangs() throws Exception {
+        void firstLoginAfterABrokenConnectionHangsAndTheNextAreRefused() throws Exception {
             admin.createTable();
 
             assertLeaseIsRenewedAfter(held -> {
