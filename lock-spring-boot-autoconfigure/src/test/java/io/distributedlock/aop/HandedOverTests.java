@@ -456,15 +456,24 @@ class HandedOverTests {
         @Async
         @DistributedLock(name = "previews", onContention = OnContention.SKIP)
         public void render() {}
+
+        @Async
+        @DistributedLock("previews")
+        public CompletableFuture<String> load() {
+            return CompletableFuture.completedFuture("preview");
+        }
     }
 
     @Test
-    void methodThatItsOuterLockCouldSkipIsReported(CapturedOutput log) {
-        String warning = "may be skipped because of its own lock";
+    void methodThatItsOuterLockCouldExcludeIsReported(CapturedOutput log) {
+        String warning = "may fail or be skipped because of its own lock";
         Locking.application(AsyncAsUsual.class, Previews.class)
                 .run(context -> assertThat(log).doesNotContain(warning));
         Locking.application(AsyncAsUsual.class, SecondProxyCreator.class, Mails.class, Previews.class)
-                .run(context -> assertThat(log).containsOnlyOnce(warning).contains("Previews.render() " + warning));
+                .run(context -> assertThat(log.getAll().lines().filter(line -> line.contains(warning)))
+                        .satisfiesExactlyInAnyOrder(
+                                line -> assertThat(line).contains("Previews.render()"),
+                                line -> assertThat(line).contains("Previews.load()")));
     }
 
     @Test
