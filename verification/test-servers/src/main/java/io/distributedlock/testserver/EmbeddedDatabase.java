@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.firebirdsql.management.FBManager;
+import org.firebirdsql.gds.ng.FbConnectionProperties;
+import org.firebirdsql.gds.ng.FbDatabase;
+import org.firebirdsql.gds.ng.jna.FbEmbeddedDatabaseFactory;
 
 /**
  * The engines of the plain SQL dialect that run inside the test's JVM. Derby and HSQLDB have read locks; Firebird has
@@ -40,22 +40,25 @@ public enum EmbeddedDatabase {
     }
 
     /**
-     * The engine is a native library. A connection stays open, because closing the last one shuts the database down.
+     * The engine is a native library. The connection that creates the database stays open, because closing the last one
+     * closes the file. Reopening it fails if another test is starting a process, which briefly inherits the file's lock.
      */
     private static String firebird(Path file) {
-        String url = "jdbc:firebird:embedded:" + file + "?user=sysdba&encoding=UTF8";
-        try (FBManager manager = new FBManager("EMBEDDED")) {
-            manager.setForceWrite(false);
-            manager.start();
-            manager.createDatabase(file.toString(), "sysdba", "");
-            OPEN.add(DriverManager.getConnection(url));
-            return url;
+        try {
+            FbConnectionProperties properties = new FbConnectionProperties();
+            properties.setDatabaseName(file.toString());
+            properties.setUser("sysdba");
+            properties.setBooleanProperty("force_write", false);
+            FbDatabase database = FbEmbeddedDatabaseFactory.getInstance().connect(properties);
+            database.createDatabase();
+            OPEN.add(database);
+            return "jdbc:firebird:embedded:" + file + "?user=sysdba&encoding=UTF8";
         } catch (Exception | LinkageError e) {
             throw Unavailable.because("Firebird", List.of("install firebird3.0-server-core and libfbclient2: " + e));
         }
     }
 
-    private static final List<Connection> OPEN = new CopyOnWriteArrayList<>();
+    private static final List<FbDatabase> OPEN = new CopyOnWriteArrayList<>();
 
     private static Path file(String name) {
         try {
