@@ -50,16 +50,20 @@ final class InnerAdviceCheck {
                 // With a second auto-proxy creator, each proxy locks, but only the outer one enters the fence.
                 int start = locked.isFencedInTransaction() ? lock : innermostLock;
                 chain.subList(start, chain.size()).forEach(inner -> check(inner, locked, type));
-                // The outer lock is held until a returned future completes, so the inner one can never be acquired.
-                if (locked.isAsync()
-                        && (!locked.throwsOnContention() || locked.completion() != CompletionType.VALUE)
-                        && chain.subList(lock, start).stream().anyMatch(AsyncAnnotationAdvisor.class::isInstance)) {
-                    log.warn(
-                            "{} may fail or be skipped because of its own lock, which it acquires both before and after"
-                                    + " @Async. Remove the application's own DefaultAdvisorAutoProxyCreator",
-                            locked);
-                }
+                checkBetweenLocks(chain.subList(lock, start), locked);
             }
+        }
+    }
+
+    /** The outer lock is held until a returned future completes, so the inner one can never be acquired. */
+    private static void checkBetweenLocks(List<Advisor> between, LockedMethod locked) {
+        if (locked.isAsync()
+                && (!locked.throwsOnContention() || locked.completion() != CompletionType.VALUE)
+                && between.stream().anyMatch(AsyncAnnotationAdvisor.class::isInstance)) {
+            log.warn(
+                    "{} may fail or be skipped because of its own lock, which it acquires both before and after"
+                            + " @Async. Remove the application's own DefaultAdvisorAutoProxyCreator",
+                    locked);
         }
     }
 
