@@ -55,11 +55,9 @@ final class InnerAdviceCheck {
         }
     }
 
-    /** The outer lock is held until a returned future completes, so the inner one can never be acquired. */
+    /** The outer lock excludes the inner one until the task is submitted, its future completes or minHoldTime ends. */
     private static void checkBetweenLocks(List<Advisor> between, LockedMethod locked) {
-        if (locked.isAsync()
-                && (!locked.throwsOnContention() || locked.completion() != CompletionType.VALUE)
-                && between.stream().anyMatch(AsyncAnnotationAdvisor.class::isInstance)) {
+        if (locked.isAsync() && between.stream().anyMatch(AsyncAnnotationAdvisor.class::isInstance)) {
             log.warn(
                     "{} may fail or be skipped because of its own lock, which it acquires both before and after"
                             + " @Async. Remove the application's own DefaultAdvisorAutoProxyCreator",

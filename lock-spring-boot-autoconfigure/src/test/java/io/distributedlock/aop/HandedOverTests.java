@@ -458,6 +458,10 @@ class HandedOverTests {
         public void render() {}
 
         @Async
+        @DistributedLock(name = "previews", minHoldTime = "1m")
+        public void refresh() {}
+
+        @Async
         @DistributedLock("previews")
         public CompletableFuture<String> load() {
             return CompletableFuture.completedFuture("preview");
@@ -469,10 +473,11 @@ class HandedOverTests {
         String warning = "may fail or be skipped because of its own lock";
         Locking.application(AsyncAsUsual.class, Previews.class)
                 .run(context -> assertThat(log).doesNotContain(warning));
-        Locking.application(AsyncAsUsual.class, SecondProxyCreator.class, Mails.class, Previews.class)
+        Locking.application(AsyncAsUsual.class, SecondProxyCreator.class, Previews.class)
                 .run(context -> assertThat(log.getAll().lines().filter(line -> line.contains(warning)))
                         .satisfiesExactlyInAnyOrder(
                                 line -> assertThat(line).contains("Previews.render()"),
+                                line -> assertThat(line).contains("Previews.refresh()"),
                                 line -> assertThat(line).contains("Previews.load()")));
     }
 
