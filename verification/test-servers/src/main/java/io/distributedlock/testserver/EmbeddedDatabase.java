@@ -41,7 +41,7 @@ public enum EmbeddedDatabase {
 
     /**
      * The engine is a native library. The connection that creates the database stays open, because closing the last one
-     * closes the file. Reopening it fails if another test is starting a process, which briefly inherits the file's lock.
+     * closes the file. Reopening it fails if another test is starting a process, which briefly inherits its lock.
      */
     private static String firebird(Path file) {
         try {
