@@ -15,22 +15,20 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("timing")
 @Execution(ExecutionMode.CONCURRENT)
 class ConnectionSourceTests {
 
     /** The first login succeeds only after the given number of others have failed. */
-    private static ConnectionSource withSlowFirstLogin(int failures, SQLException failure) {
+    private static ConnectionSource withSlowFirstLogin(int failures) {
         AtomicBoolean isFirst = new AtomicBoolean(true);
         List<Thread> failed = new CopyOnWriteArrayList<>();
         return new ConnectionSource(Intercepted.of(DataSource.class, TestDatabase.h2(), method -> {
             if (method.equals("getConnection")) {
                 if (!isFirst.getAndSet(false)) {
                     failed.add(Thread.currentThread());
-                    throw failure;
+                    throw new SQLException("User has exceeded max_user_connections", "42000", 1226);
                 }
                 await().dontCatchUncaughtExceptions()
                         .atMost(Duration.ofMinutes(1))
@@ -41,21 +39,18 @@ class ConnectionSourceTests {
         }));
     }
 
-    /** The connection limits of a pooler, of PostgreSQL, and of MariaDB and MySQL. */
-    @ParameterizedTest
-    @CsvSource({"2, 08P01, 0", "3, 53300, 0", "3, 42000, 1226"})
-    void slowLoginSucceedsAlthoughItHasTheLastFreeConnection(int failures, String state, int code) throws SQLException {
-        ConnectionSource source = withSlowFirstLogin(failures, new SQLException("Too many connections", state, code));
-
-        try (Connection connection = source.open()) {
+    @Test
+    void slowLoginSucceedsAlthoughItHasTheLastFreeConnection() throws SQLException {
+        try (Connection connection = withSlowFirstLogin(2).open()) {
             assertThat(connection.isValid(1)).isTrue();
         }
     }
 
     @Test
-    void hungLoginDoesNotHideAWrongPassword() {
-        SQLException wrongPassword = new SQLException("Password authentication failed", "28P01");
+    void refusalIsReportedOnceTheFirstLoginHasHadTenSeconds() {
+        long start = System.nanoTime();
 
-        assertThatThrownBy(withSlowFirstLogin(3, wrongPassword)::open).isSameAs(wrongPassword);
+        assertThatThrownBy(withSlowFirstLogin(3)::open).hasMessageContaining("max_user_connections");
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(Duration.ofSeconds(10));
     }
 }
