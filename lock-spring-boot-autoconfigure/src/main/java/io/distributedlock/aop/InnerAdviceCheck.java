@@ -4,14 +4,12 @@ import io.distributedlock.aop.declaration.CompletionType;
 import io.distributedlock.aop.declaration.LockedMethod;
 import io.distributedlock.aop.declaration.LockedMethods;
 import java.lang.reflect.Method;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.Advisor;
-import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.cache.interceptor.BeanFactoryCacheOperationSourceAdvisor;
 import org.springframework.cache.interceptor.CacheEvictOperation;
@@ -31,14 +29,7 @@ final class InnerAdviceCheck {
 
     static void check(Object bean, LockedMethods methods) {
         // Spring gives @Async a proxy of its own if its post-processor comes before the auto-proxy creator.
-        List<Advisor> chain = new ArrayList<>();
-        int innermostLock = -1;
-        for (Object proxy = bean; proxy instanceof Advised advised; proxy = AopProxyUtils.getSingletonTarget(proxy)) {
-            List<Advisor> own = List.of(advised.getAdvisors());
-            int position = LockPointcut.indexIn(own);
-            innermostLock = position < 0 ? innermostLock : chain.size() + position;
-            chain.addAll(own);
-        }
+        List<Advisor> chain = LockPointcut.advisorsOf(bean);
         int lock = LockPointcut.indexIn(chain);
         if (lock < 0) {
             return;
@@ -47,21 +38,10 @@ final class InnerAdviceCheck {
         for (Method method : ReflectionUtils.getUniqueDeclaredMethods(type, ReflectionUtils.USER_DECLARED_METHODS)) {
             LockedMethod locked = methods.find(method, type);
             if (locked != null) {
-                // With a second auto-proxy creator, each proxy locks, but only the outer one enters the fence.
-                int start = locked.isFencedInTransaction() ? lock : innermostLock;
+                // With a second auto-proxy creator, each proxy has a lock, but only the outer one enters the fence.
+                int start = locked.isFencedInTransaction() ? lock : LockPointcut.lastIndexIn(chain);
                 chain.subList(start, chain.size()).forEach(inner -> check(inner, locked, type));
-                checkBetweenLocks(chain.subList(lock, start), locked);
             }
-        }
-    }
-
-    /** The outer lock excludes the inner one until the task is submitted, its future completes or minHoldTime ends. */
-    private static void checkBetweenLocks(List<Advisor> between, LockedMethod locked) {
-        if (locked.isAsync() && between.stream().anyMatch(AsyncAnnotationAdvisor.class::isInstance)) {
-            log.warn(
-                    "{} may fail or be skipped because of its own lock, which it acquires both before and after"
-                            + " @Async. Remove the application's own DefaultAdvisorAutoProxyCreator",
-                    locked);
         }
     }
 

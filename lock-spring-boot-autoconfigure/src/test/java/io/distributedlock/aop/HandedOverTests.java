@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.distributedlock.LockManager;
 import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
+import io.distributedlock.annotation.Fencing;
 import io.distributedlock.annotation.Guarantee;
 import io.distributedlock.annotation.OnContention;
 import io.distributedlock.aop.declaration.StartupFailure;
@@ -31,10 +32,12 @@ import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.framework.autoproxy.DefaultAdvisorAutoProxyCreator;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseBuilder;
@@ -443,7 +446,6 @@ class HandedOverTests {
     @Test
     void asyncBetweenTheLocksOfTwoProxiesKeepsTheInnerLock() {
         Locking.application(AsyncAsUsual.class, SecondProxyCreator.class, Mails.class)
-                .withPropertyValues("lock.wait-time=1m")
                 .run(context -> {
                     List<String> held = new CopyOnWriteArrayList<>();
                     context.getBean(Mails.class).send(held);
@@ -452,33 +454,56 @@ class HandedOverTests {
                 });
     }
 
+    /** Each method would fail or be skipped if its lock were also acquired on the caller's thread. */
     static class Previews {
-        @Async
-        @DistributedLock(name = "previews", onContention = OnContention.SKIP)
-        public void render() {}
+
+        @Autowired
+        private LockManager locks;
+
+        @Autowired
+        private Fence fence;
 
         @Async
-        @DistributedLock(name = "previews", minHoldTime = "1m")
-        public void refresh() {}
+        @DistributedLock(name = "rendered", onContention = OnContention.SKIP, waitTime = "0", minHoldTime = "1m")
+        public void render(List<String> held) {
+            held.add(locks.current("rendered").orElseThrow().name());
+        }
 
         @Async
-        @DistributedLock("previews")
+        @DistributedLock("loaded")
         public CompletableFuture<String> load() {
-            return CompletableFuture.completedFuture("preview");
+            return CompletableFuture.completedFuture(
+                    locks.current("loaded").orElseThrow().name());
+        }
+
+        @Async
+        @Transactional
+        @DistributedLock(name = "booked", guarantee = Guarantee.CORRECTNESS, fencing = Fencing.MANUAL)
+        public void book(List<String> held) {
+            fence.enter("previews", locks.current("booked").orElseThrow());
+            held.add("booked");
         }
     }
 
-    @Test
-    void methodThatItsOuterLockCouldExcludeIsReported(CapturedOutput log) {
-        String warning = "may fail or be skipped because of its own lock";
-        Locking.application(AsyncAsUsual.class, Previews.class)
-                .run(context -> assertThat(log).doesNotContain(warning));
-        Locking.application(AsyncAsUsual.class, SecondProxyCreator.class, Previews.class)
-                .run(context -> assertThat(log.getAll().lines().filter(line -> line.contains(warning)))
-                        .satisfiesExactlyInAnyOrder(
-                                line -> assertThat(line).contains("Previews.render()"),
-                                line -> assertThat(line).contains("Previews.refresh()"),
-                                line -> assertThat(line).contains("Previews.load()")));
+    @Lazy
+    static class LazyPreviews extends Previews {}
+
+    @ParameterizedTest
+    @ValueSource(classes = {Previews.class, LazyPreviews.class})
+    void asyncMethodBehindTwoProxiesIsLockedOnlyOnItsOwnThread(Class<?> bean) {
+        Locking.application(AsyncAsUsual.class, SecondProxyCreator.class, Database.class, bean)
+                .run(context -> {
+                    Previews previews = context.getBean(Previews.class);
+                    List<String> held = new CopyOnWriteArrayList<>();
+
+                    previews.render(held);
+                    previews.book(held);
+
+                    assertThat(previews.load())
+                            .succeedsWithin(Duration.ofMinutes(1))
+                            .isEqualTo("loaded");
+                    await().untilAsserted(() -> assertThat(held).containsExactlyInAnyOrder("rendered", "booked"));
+                });
     }
 
     @Test
