@@ -1,6 +1,7 @@
 package io.distributedlock.aop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.LockManager;
@@ -504,6 +505,20 @@ class HandedOverTests {
                             .isEqualTo("loaded");
                     await().untilAsserted(() -> assertThat(held).containsExactlyInAnyOrder("rendered", "booked"));
                 });
+    }
+
+    static class Books {
+        @Transactional
+        @DistributedLock(name = "books", guarantee = Guarantee.CORRECTNESS)
+        public void write() {}
+    }
+
+    @Test
+    void fencedCallBehindTwoProxiesNamesTheSecondProxyCreator() {
+        Locking.application(SecondProxyCreator.class, Database.class, Books.class)
+                .run(context -> assertThatIllegalStateException()
+                        .isThrownBy(context.getBean(Books.class)::write)
+                        .withMessageContaining("remove the application's own DefaultAdvisorAutoProxyCreator"));
     }
 
     @Test
