@@ -4,12 +4,14 @@ import io.distributedlock.aop.declaration.CompletionType;
 import io.distributedlock.aop.declaration.LockedMethod;
 import io.distributedlock.aop.declaration.LockedMethods;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.Advisor;
+import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.cache.interceptor.BeanFactoryCacheOperationSourceAdvisor;
 import org.springframework.cache.interceptor.CacheEvictOperation;
@@ -29,7 +31,14 @@ final class InnerAdviceCheck {
 
     static void check(Object bean, LockedMethods methods) {
         // Spring gives @Async a proxy of its own if its post-processor comes before the auto-proxy creator.
-        List<Advisor> chain = LockPointcut.advisorsOf(bean);
+        List<Advisor> chain = new ArrayList<>();
+        int innermostLock = -1;
+        for (Object proxy = bean; proxy instanceof Advised advised; proxy = AopProxyUtils.getSingletonTarget(proxy)) {
+            List<Advisor> own = List.of(advised.getAdvisors());
+            int position = LockPointcut.indexIn(own);
+            innermostLock = position < 0 ? innermostLock : chain.size() + position;
+            chain.addAll(own);
+        }
         int lock = LockPointcut.indexIn(chain);
         if (lock < 0) {
             return;
@@ -39,7 +48,7 @@ final class InnerAdviceCheck {
             LockedMethod locked = methods.find(method, type);
             if (locked != null) {
                 // With a second auto-proxy creator, each proxy has a lock, but only the outer one enters the fence.
-                int start = locked.isFencedInTransaction() ? lock : LockPointcut.lastIndexIn(chain);
+                int start = locked.isFencedInTransaction() ? lock : innermostLock;
                 chain.subList(start, chain.size()).forEach(inner -> check(inner, locked, type));
             }
         }
