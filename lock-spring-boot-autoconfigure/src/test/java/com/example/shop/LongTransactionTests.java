@@ -202,6 +202,24 @@ class LongTransactionTests {
     }
 
     @Test
+    void cancelledCallCountsWhileTheCallbackThreadsAreBusy() {
+        CompletableFuture<Void> committed = new CompletableFuture<>();
+
+        assertThat(run(() -> {
+                    transaction(() -> {
+                        locks.acquire(CREDITS).close();
+                        work(1_000);
+                        threads.execute(committed::join);
+                        threads.execute(committed::join);
+                        locks.acquireAsync(CREDITS.waitTime(Duration.ofHours(1)))
+                                .cancel(false);
+                    });
+                    committed.complete(null);
+                }))
+                .hasSize(1);
+    }
+
+    @Test
     void timeBetweenReentriesAddsUpAlsoBeforeARollback() {
         assertThat(run(() -> assertThatThrownBy(() -> transaction(() -> {
                             for (int i = 0; i < 5; i++) {
