@@ -57,7 +57,7 @@ class EtcdStormTests {
         }
     }
 
-    /** Nothing is lost with the leader. Only a supported version is paused, because others then revoke live leases. */
+    /** Nothing is lost with the leader. Only a supported version is paused: others have no check of a stale leader. */
     @Nested
     @Tag("topologies")
     class OnCluster extends Contract {
