@@ -171,7 +171,7 @@ class WrappedPoolTests {
 
     @ParameterizedTest
     @CsvSource({
-        "jdbc:mariadb:loadbalance://a.invalid/shop,      , 1000",
+        "jdbc:mariadb:loadbalance://a.invalid/shop,      , 2000",
         "jdbc:mariadb:loadbalance://a.invalid/shop, 30000, 30000",
         "jdbc:mariadb://a.invalid/shop,,"
     })

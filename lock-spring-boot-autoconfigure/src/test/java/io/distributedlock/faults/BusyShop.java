@@ -91,6 +91,14 @@ final class BusyShop implements AutoCloseable {
         }
     }
 
+    /** Waits until shortly before the next renewal, when a fault leaves the held locks the least time. */
+    void awaitDueRenewal() {
+        await("progress")
+                .atMost(RECOVERY)
+                .pollInterval(Duration.ofMillis(20))
+                .until(() -> held.get(0).remaining().toSeconds() < 9);
+    }
+
     /** Asserts that the locks recover from a fault, and that the application has lost nothing. */
     void assertSurvives() throws SQLException {
         awaitCalls();

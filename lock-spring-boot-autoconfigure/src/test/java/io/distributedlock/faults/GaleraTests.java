@@ -34,6 +34,7 @@ class GaleraTests {
     void nodeStalls(String mode) throws Exception {
         try (Galera galera = new Galera();
                 BusyShop shop = new BusyShop(url(mode, galera.port(0), galera.port(1), galera.port(2)))) {
+            shop.awaitDueRenewal();
             galera.send(Signal.STOP, 0);
 
             shop.assertSurvivesAStalledHost();

@@ -60,6 +60,11 @@ final class SessionSettings {
         return String.valueOf(connection.getMetaData().getDriverName()).startsWith("MySQL");
     }
 
+    /** Whether the URL has a failover mode, such as {@code jdbc:mariadb:sequential://a,b,c}. */
+    boolean hasMariaDbFailover() throws SQLException {
+        return String.valueOf(connection.getMetaData().getURL()).matches("(?s)jdbc:mariadb:[\\w-]+:.*");
+    }
+
     void setReadCommitted() throws SQLException {
         int before = connection.getTransactionIsolation();
         connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);

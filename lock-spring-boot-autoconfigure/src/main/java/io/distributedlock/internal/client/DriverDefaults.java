@@ -18,9 +18,10 @@ final class DriverDefaults {
         if (MARIADB_FAILOVER.matcher(String.valueOf(direct.getUrl())).lookingAt()) {
             // After a timeout, all connections of the JVM avoid that host for this long. When a Galera node fails, the
             // others hold their commits for a few seconds, so the default of a minute would exclude all healthy nodes.
-            options.setProperty("deniedListTimeout", "1000");
+            // It must outlast the delay before a renewal is retried, or the retry would log in to the failed node.
+            options.setProperty("deniedListTimeout", "2000");
             // A host that is really down is therefore tried again soon, and must not cost the default of 30 s.
-            // This also limits the login, so it is as long as the timeout for a reply.
+            // This also limits the login, so it is about as long as the timeout for a reply.
             options.setProperty("connectTimeout", "3000");
         }
         options.putAll(applications);
