@@ -96,13 +96,13 @@ final class ClaimTransactions {
     }
 
     /** Enqueues the claim unless it is already queued, and reads the queue: only its tail for a new exclusive claim. */
-    CompletableFuture<QueueSnapshot> enter(OwnKey claim) {
+    CompletableFuture<QueueSnapshot> enter(OwnKey claim, long lease) {
         claim.forgetRevision();
         Op queue = Op.get(bytes(claim.lock), QUEUE);
         boolean exclusive = isExclusive(claim.claim);
-        List<Op> write =
-                List.of(put(claim, ClaimKey.value(claim.claim)), exclusive ? Op.get(bytes(claim.lock), LAST) : queue);
-        return batches.commit(new Transaction(claim.lock, claim.lease, createdIn(claim.key, 0), write, List.of(queue)))
+        List<Op> write = List.of(
+                put(claim, ClaimKey.value(claim.claim), lease), exclusive ? Op.get(bytes(claim.lock), LAST) : queue);
+        return batches.commit(new Transaction(claim.lock, lease, createdIn(claim.key, 0), write, List.of(queue)))
                 .thenApply(reply -> exclusive && reply.succeeded() ? endOfQueue(reply) : queueOf(reply));
     }
 
@@ -131,13 +131,13 @@ final class ClaimTransactions {
         }
         Op delete = Op.delete(bytes(claim.key), DeleteOption.DEFAULT);
         if (claim.created != 0) {
-            return change(claim, claim.created, delete);
+            return change(claim, claim.created, delete, 0);
         }
         return find(List.of(claim.key)).thenCompose(found -> {
             ClaimKey stored = found.get(claim.key);
             return stored == null
                     ? CompletableFuture.completedFuture(false)
-                    : change(claim, stored.created(), delete)
+                    : change(claim, stored.created(), delete, 0)
                             .thenApply(held -> held && stored.holder().equals(claim.claim.holder()));
         });
     }
@@ -172,13 +172,12 @@ final class ClaimTransactions {
      *
      * @return whether the claim existed and held the lock
      */
-    CompletableFuture<Boolean> disown(OwnKey claim) {
-        return change(claim, claim.created, put(claim, ClaimKey.valueWithoutOwner(claim.claim)));
+    CompletableFuture<Boolean> disown(OwnKey claim, long lease) {
+        return change(claim, claim.created, put(claim, ClaimKey.valueWithoutOwner(claim.claim), lease), lease);
     }
 
-    private CompletableFuture<Boolean> change(OwnKey claim, long created, Op change) {
+    private CompletableFuture<Boolean> change(OwnKey claim, long created, Op change, long lease) {
         List<Op> then = List.of(Op.get(bytes(claim.lock), deciding(claim.claim)), change);
-        long lease = change instanceof Op.PutOp ? claim.lease : 0;
         return batches.commit(new Transaction(claim.lock, lease, createdIn(claim.key, created), then, List.of()))
                 .thenApply(reply -> reply.succeeded() && queueOf(reply).isHeldBy(claim.key));
     }
@@ -203,11 +202,9 @@ final class ClaimTransactions {
         return QueueSnapshot.of(reply.reads().get(0), reply.revision());
     }
 
-    private static Op put(OwnKey claim, ByteSequence value) {
+    private static Op put(OwnKey claim, ByteSequence value, long lease) {
         return Op.put(
-                bytes(claim.key),
-                value,
-                PutOption.builder().withLeaseId(claim.lease).build());
+                bytes(claim.key), value, PutOption.builder().withLeaseId(lease).build());
     }
 
     private static ByteSequence bytes(String text) {

@@ -11,6 +11,8 @@ final class EtcdFailure extends IOException {
     @Serial
     private static final long serialVersionUID = 1;
 
+    private static final String OUT_OF_SPACE = "database space exceeded";
+
     private EtcdFailure(String message, Throwable cause) {
         super(message, cause);
     }
@@ -28,6 +30,10 @@ final class EtcdFailure extends IOException {
     /** Whether the lease of a request no longer exists in etcd, and so neither do the keys attached to it. */
     static boolean isLeaseGone(Throwable failure) {
         return String.valueOf(Causes.unwrap(failure).getMessage()).contains("requested lease not found");
+    }
+
+    static boolean isOutOfSpace(Throwable failure) {
+        return String.valueOf(Causes.unwrap(failure).getMessage()).contains(OUT_OF_SPACE);
     }
 
     /** Whether etcd did not reply or reported itself unavailable, rather than refusing only this request. */
@@ -48,7 +54,7 @@ final class EtcdFailure extends IOException {
         if (reason.contains("user name is empty") || reason.contains("authentication failed")) {
             return "; set a valid user and password (lock.etcd.user, lock.etcd.password)";
         }
-        if (reason.contains("database space exceeded")) {
+        if (reason.contains(OUT_OF_SPACE)) {
             return "; compact and defragment etcd, then run 'etcdctl alarm disarm'";
         }
         return "";

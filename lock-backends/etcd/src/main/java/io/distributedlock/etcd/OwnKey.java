@@ -15,7 +15,7 @@ final class OwnKey {
 
     final String key;
 
-    /** The etcd lease that the key is attached to. */
+    /** The etcd lease that the key was first attached to. After an election, {@link KeyMover} moves it. */
     final long lease;
 
     /** The revision in which the key was created for this claim; 0 = not known yet. */

@@ -55,7 +55,7 @@ class ClaimTransactionsTests {
         long lease = get(connection.send(client -> client.getLeaseClient().grant(60)))
                 .getID();
         OwnKey first = own.add(claim(), lease);
-        QueueSnapshot queue = get(claims.enter(first));
+        QueueSnapshot queue = get(claims.enter(first, first.lease));
         if (held) {
             first.created = queue.find(first.key).orElseThrow().created();
             first.held = true;
@@ -63,7 +63,7 @@ class ClaimTransactionsTests {
         assertThat(get(claims.delete(first))).isTrue();
         OwnKey second = own.add(claim(), lease);
         assertThat(second.key).isEqualTo(first.key);
-        get(claims.enter(second));
+        get(claims.enter(second, second.lease));
 
         assertThat(get(claims.delete(first))).isFalse();
 

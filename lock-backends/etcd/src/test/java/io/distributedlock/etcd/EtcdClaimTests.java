@@ -57,21 +57,30 @@ class EtcdClaimTests {
     }
 
     @Test
-    @DisplayName("gets nothing from a key that has outlived its etcd lease")
+    @DisplayName("relies on a key that has outlived its etcd lease only after attaching it to a live one")
     void keyOutlivesItsLease() throws Exception {
         // With such a short lease, every call checks that the etcd lease still exists.
         LockClaim claim = claim().withLeaseTime(Duration.ofMillis(1));
         LockGrant first = get(backend.acquire(claim)).orElseThrow();
-        // etcd expires a lease shortly before it deletes the keys. Detaching the key prolongs that state.
+
+        endTheLeaseButKeepTheKey();
+        assertThat(get(backend.renew(List.of(first)))).singleElement().isInstanceOf(Renewal.Renewed.class);
+        assertThat(onlyKey().getLease()).isNotZero();
+
+        endTheLeaseButKeepTheKey();
+        assertThat(get(backend.acquire(claim)).orElseThrow().token()).isEqualTo(first.token());
+        assertThat(onlyKey().getLease()).isNotZero();
+
+        get(client.getLeaseClient().revoke(onlyKey().getLease()));
+        assertThat(get(backend.renew(List.of(first)))).containsExactly(new Renewal.NotHeld());
+        assertThat(get(backend.acquire(claim)).orElseThrow().token()).isGreaterThan(first.token());
+    }
+
+    /** etcd expires a lease shortly before it deletes the keys. Detaching the key prolongs that state. */
+    private void endTheLeaseButKeepTheKey() throws Exception {
         KeyValue key = onlyKey();
         get(client.getKVClient().put(key.getKey(), key.getValue()));
         get(client.getLeaseClient().revoke(key.getLease()));
-
-        assertThat(get(backend.renew(List.of(first)))).containsExactly(new Renewal.NotHeld());
-        LockGrant again = get(backend.acquire(claim)).orElseThrow();
-
-        assertThat(again.token()).isGreaterThan(first.token());
-        assertThat(onlyKey().getLease()).isNotIn(0L, key.getLease());
     }
 
     @Test
@@ -105,7 +114,7 @@ class EtcdClaimTests {
             OwnKey waiter = own.add(
                     claim(),
                     get(client.getLeaseClient().grant(SESSION.toSeconds())).getID());
-            QueueSnapshot queue = get(new ClaimTransactions(connection, own).enter(waiter));
+            QueueSnapshot queue = get(new ClaimTransactions(connection, own).enter(waiter, waiter.lease));
             waiter.created = queue.find(waiter.key).orElseThrow().created();
             queues.await(waiter, queue);
             assertThat(notified).isNotDone();

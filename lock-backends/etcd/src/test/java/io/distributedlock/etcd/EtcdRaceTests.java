@@ -179,7 +179,10 @@ class EtcdRaceTests {
 
         OwnKey enter(LockClaim claim) throws Exception {
             OwnKey key = own.add(claim, lease);
-            key.created = get(claims.enter(key)).find(key.key).orElseThrow().created();
+            key.created = get(claims.enter(key, key.lease))
+                    .find(key.key)
+                    .orElseThrow()
+                    .created();
             return key;
         }
     }
@@ -203,7 +206,7 @@ class EtcdRaceTests {
         @Test
         void doesNotRemoveTheOwnerOfTheNextClaimWithTheSameKey() throws Exception {
             OwnKey first = enter(claim());
-            CompletableFuture<Boolean> disowned = delay(DelayedRequest.PUT, () -> claims.disown(first));
+            CompletableFuture<Boolean> disowned = delay(DelayedRequest.PUT, () -> claims.disown(first, first.lease));
 
             OwnKey next = reuseKeyOf(first);
 
@@ -214,7 +217,8 @@ class EtcdRaceTests {
         @Test
         void doesNotEnterInPlaceOfTheNextClaimWithTheSameKey() throws Exception {
             OwnKey first = own.add(claim(), lease);
-            CompletableFuture<QueueSnapshot> entered = delay(DelayedRequest.PUT, () -> claims.enter(first));
+            CompletableFuture<QueueSnapshot> entered =
+                    delay(DelayedRequest.PUT, () -> claims.enter(first, first.lease));
 
             OwnKey next = reuseKeyOf(first);
             deliver(entered);

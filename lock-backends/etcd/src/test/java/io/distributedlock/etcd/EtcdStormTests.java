@@ -57,7 +57,7 @@ class EtcdStormTests {
         }
     }
 
-    /** Nothing is lost with the leader. Only a supported version is paused: others have no check of a stale leader. */
+    /** Nothing is lost with the leader. */
     @Nested
     @Tag("topologies")
     class OnCluster extends Contract {
@@ -67,28 +67,45 @@ class EtcdStormTests {
 
         @Override
         public Store store() {
-            Store store = at(etcd.urls()).withFault("crash of the leader", () -> {
-                int leader = leader();
-                etcd.kill(leader);
-                etcd.start(leader);
-            });
-            return EtcdHealthCheck.endsLeasesTooEarly(etcd.flavour().split(" ", -1)[1])
-                    ? store
-                    : store.withFault("pause of the leader", this::pauseTheLeader);
+            return withCrashes(etcd);
+        }
+    }
+
+    /** The released version keeps its etcd lease after an election, so a resumed leader can revoke its locks. */
+    @Nested
+    @Tag("topologies")
+    class WithPausedLeader extends Contract {
+
+        @RegisterExtension
+        static final EtcdServerExtension etcd = EtcdServerExtension.cluster(3);
+
+        @Override
+        public Store store() {
+            return withCrashes(etcd)
+                    .withFault("pause of the leader", this::pauseTheLeader)
+                    .withoutReleasedVersion();
         }
 
         /** For longer than a session, so that the former leader resumes with leases that seem expired. */
         private void pauseTheLeader() {
-            int leader = leader();
+            int leader = leader(etcd);
             etcd.pause(leader);
             await().pollDelay(Contract.SESSION.plusSeconds(1)).until(() -> true);
             etcd.resume(leader);
         }
+    }
 
-        private static int leader() {
-            return await().atMost(Duration.ofMinutes(1))
-                    .until(etcd::leader, OptionalInt::isPresent)
-                    .orElseThrow();
-        }
+    private static Store withCrashes(EtcdServerExtension etcd) {
+        return Contract.at(etcd.urls()).withFault("crash of the leader", () -> {
+            int leader = leader(etcd);
+            etcd.kill(leader);
+            etcd.start(leader);
+        });
+    }
+
+    private static int leader(EtcdServerExtension etcd) {
+        return await().atMost(Duration.ofMinutes(1))
+                .until(etcd::leader, OptionalInt::isPresent)
+                .orElseThrow();
     }
 }

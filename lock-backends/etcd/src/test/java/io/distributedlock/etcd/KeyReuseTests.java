@@ -64,7 +64,7 @@ class KeyReuseTests {
 
     private OwnKey enter(LockClaim entering) throws Exception {
         OwnKey key = own.add(entering, lease);
-        get(claims.enter(key));
+        get(claims.enter(key, key.lease));
         return key;
     }
 

@@ -80,8 +80,8 @@ final class EtcdProcess extends ServerProcess {
     @Override
     boolean isReady() {
         try {
-            HttpURLConnection health =
-                    (HttpURLConnection) URI.create(url() + "/health").toURL().openConnection();
+            HttpURLConnection health = (HttpURLConnection)
+                    URI.create(url() + "/health?exclude=NOSPACE").toURL().openConnection();
             health.setConnectTimeout(1_000);
             health.setReadTimeout(5_000);
             return health.getResponseCode() == HttpURLConnection.HTTP_OK;
