@@ -28,7 +28,9 @@ public final class CallbackCheck implements BeanPostProcessor, Ordered {
 
     private static final Logger log = LoggerFactory.getLogger(CallbackCheck.class);
     private static final String FIX =
-            "Lock a method of another bean and call it from there, or use LockManager.withLock()";
+            "Lock a method of another bean and call it from there, or use LockManager.withLock()."
+                    + " At shutdown, do that in the stop() of a SmartLifecycle with the default phase:"
+                    + " locks stop before destroy methods run";
 
     private final ConfigurableListableBeanFactory beans;
     private final LockedMethods methods;

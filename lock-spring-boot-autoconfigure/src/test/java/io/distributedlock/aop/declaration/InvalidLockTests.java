@@ -324,6 +324,13 @@ class InvalidLockTests {
     }
 
     @Test
+    void errorForPreDestroySaysWhereLocksWorkAtShutdown() {
+        Locking.application(Destroys.class)
+                .run(context -> assertThat(context.getStartupFailure())
+                        .hasStackTraceContaining("stop() of a SmartLifecycle with the default phase"));
+    }
+
+    @Test
     void correctnessWithoutSpringTxNamesTheDependency() {
         Locking.application(Correct.class)
                 .withClassLoader(new FilteredClassLoader("org.springframework.transaction"))

@@ -130,6 +130,17 @@ class CallbackCheckTests {
         }
     }
 
+    @Test
+    void adviceForADestroyMethodLocksWhileTheContextCloses(CapturedOutput output) {
+        Locking.application(Disposable.class, StopWithLock.class).run(application -> {
+            Service service = application.getBean(Service.class);
+            application.close();
+
+            assertThat(output).containsPattern("destroy method.*stop\\(\\) of a SmartLifecycle with the default phase");
+            assertThat(service.heldInStop()).containsExactly("service");
+        });
+    }
+
     @ParameterizedTest
     @ValueSource(classes = {LockedStop.class, LockedCallbackStop.class, StopWithLock.class})
     void stopOfALifecycleIsLockedOrReported(Class<? extends Service> type, CapturedOutput output) {
