@@ -84,7 +84,8 @@ final class HandOverWarning implements MethodInterceptor {
         if (own != null && !own.leases().equals(leases)) {
             return call.proceed(); // concurrent attempts of one call share its attributes, and this check is another's
         }
-        if (isCancelled && locked.completion() == CompletionType.FUTURE) {
+        CompletionType completion = locked.completion();
+        if (isCancelled && (completion == CompletionType.FUTURE || completion == CompletionType.AWAITED_FUTURE)) {
             return CompletableFuture.failedFuture(new CancellationException()); // advice retries without the locks
         }
         // With context propagation, the scope also reaches threads for which the call does not wait.
@@ -103,7 +104,7 @@ final class HandOverWarning implements MethodInterceptor {
                     Futures.cancel(future);
                 }
             }
-            return locked.completion().isStream() && (own == null || ReactiveCall.isOfReactor(result))
+            return completion.isStream() && (own == null || ReactiveCall.isOfReactor(result))
                     ? ReactiveCall.beforeEnd(call.getMethod(), locked, result, check)
                     : result;
         } finally {

@@ -7,6 +7,9 @@ import io.distributedlock.LockManager;
 import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.OnLoss;
+import io.distributedlock.aop.HandedOverTests.AsyncAsUsual;
+import io.distributedlock.aop.HandedOverTests.Database;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
@@ -23,8 +26,14 @@ import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.core.task.support.ContextPropagatingTaskDecorator;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Advice inside the lock returns a future of its own. A cancellation still reaches that of the method. */
 class CancelledThroughAdviceTests {
@@ -91,9 +100,15 @@ class CancelledThroughAdviceTests {
     @Aspect
     static class Retries {
 
-        @Around("execution(* *..CancelledThroughAdviceTests.Prices.load(..))")
+        final CompletableFuture<Void> hasEnded = new CompletableFuture<>();
+
+        @Around("execution(* *..CancelledThroughAdviceTests.Prices.*(..))")
         public Object retryOnce(ProceedingJoinPoint call) {
-            return attempt(call).exceptionallyCompose(failure -> attempt(call));
+            // Like Resilience4j, it retries on another thread, even if its own future is already cancelled.
+            return attempt(call)
+                    .exceptionallyComposeAsync(failure -> attempt(call), new SimpleAsyncTaskExecutor())
+                    .whenComplete((value, failure) -> hasEnded.complete(null))
+                    .copy();
         }
 
         private static CompletableFuture<Object> attempt(ProceedingJoinPoint call) {
@@ -118,7 +133,80 @@ class CancelledThroughAdviceTests {
             call.cancel(true);
 
             await().until(() -> context.getBean(LockManager.class).held().isEmpty());
+            await().until(context.getBean(Retries.class).hasEnded::isDone);
             assertThat(starts).hasValue(1);
+        });
+    }
+
+    @Test
+    void retryInsideTheLockDoesNotStartAnInterruptedAsyncMethodAgain() {
+        AtomicInteger starts = new AtomicInteger();
+        Locking.application(Retries.class, AsyncAsUsual.class, Prices.class).run(context -> {
+            CompletableFuture<String> call = context.getBean(Prices.class).updateLater(() -> {
+                starts.incrementAndGet();
+                return work;
+            });
+            await().until(() -> work.getNumberOfDependents() > 0);
+
+            Locking.lose("prices", context.getBean(LockManager.class));
+
+            await().until(call::isDone);
+            await().until(context.getBean(Retries.class).hasEnded::isDone);
+            assertThat(starts).hasValue(1);
+        });
+    }
+
+    /** Like a circuit breaker with a fallback. */
+    @Aspect
+    static class Recovers {
+
+        @Around("execution(* *..CancelledThroughAdviceTests.Orders.place(..))")
+        public Object recover(ProceedingJoinPoint call) throws Throwable {
+            return ((CompletableFuture<?>) call.proceed()).handle((value, failure) -> "later");
+        }
+    }
+
+    static class Orders {
+
+        @DistributedLock(name = "orders", minHoldTime = "10m")
+        public CompletableFuture<String> place(Supplier<CompletableFuture<String>> work) {
+            return work.get();
+        }
+    }
+
+    @Test
+    void cancelledCallRollsBackAndFreesItsLockAlthoughAdviceRecovers() {
+        SimpleAsyncTaskExecutor executor = new SimpleAsyncTaskExecutor();
+        executor.setTaskDecorator(new ContextPropagatingTaskDecorator());
+        CompletableFuture<Void> hasBegun = new CompletableFuture<>();
+        CompletableFuture<Void> mayCommit = new CompletableFuture<>();
+        CompletableFuture<Integer> outcome = new CompletableFuture<>();
+        Locking.application(Recovers.class, Database.class, Orders.class).run(context -> {
+            LockManager locks = context.getBean(LockManager.class);
+            var transactions = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
+            Supplier<String> order = () -> transactions.execute(status -> {
+                TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                    @Override
+                    public void afterCompletion(int completion) {
+                        outcome.complete(completion);
+                    }
+                });
+                hasBegun.complete(null);
+                mayCommit.join();
+                return "placed";
+            });
+            CompletableFuture<String> call =
+                    context.getBean(Orders.class).place(() -> CompletableFuture.supplyAsync(order, executor));
+            await().until(hasBegun::isDone);
+
+            call.cancel(true);
+            await().until(() -> locks.held().isEmpty());
+            mayCommit.complete(null);
+
+            assertThat(outcome)
+                    .succeedsWithin(Duration.ofMinutes(1))
+                    .isEqualTo(TransactionSynchronization.STATUS_ROLLED_BACK);
+            await().until(() -> Locking.isFree("orders", locks));
         });
     }
 
