@@ -88,6 +88,9 @@ final class HandOverWarning implements MethodInterceptor {
         if (isCancelled && (completion == CompletionType.FUTURE || completion == CompletionType.AWAITED_FUTURE)) {
             return CompletableFuture.failedFuture(new CancellationException()); // advice retries without the locks
         }
+        if (own != null && locked.isAsync()) {
+            own.checkBeforeMethod(); // an inner proxy may have locked it, and only the outer one has a FenceInterceptor
+        }
         // With context propagation, the scope also reaches threads for which the call does not wait.
         Runnable check = () -> {
             if ((own == null || own.hasEnded()) && leases.all().stream().anyMatch(Leases::isClosed)) {

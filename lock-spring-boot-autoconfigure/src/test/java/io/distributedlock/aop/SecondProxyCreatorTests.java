@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
+import io.distributedlock.LockLostException;
 import io.distributedlock.LockManager;
 import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
@@ -27,7 +28,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.scheduling.annotation.Async;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.annotation.Transactional;
 
 /** {@code @Async} and fences with a second auto-proxy creator, as in hand-written configurations of Apache Shiro. */
@@ -93,6 +97,37 @@ class SecondProxyCreatorTests {
                             .succeedsWithin(Duration.ofMinutes(1))
                             .isEqualTo("loaded");
                     await().untilAsserted(() -> assertThat(held).containsExactlyInAnyOrder("rendered", "booked"));
+                });
+    }
+
+    static class Exports {
+        @Async
+        @Transactional
+        @DistributedLock("exports")
+        public CompletableFuture<Void> write(List<String> runs) {
+            runs.add("written");
+            return CompletableFuture.completedFuture(null);
+        }
+    }
+
+    @Test
+    void asyncMethodBehindTwoProxiesDoesNotStartWithALostLock() {
+        Locking.application(AsyncAsUsual.class, SecondCreator.class, Database.class, Exports.class)
+                .run(context -> {
+                    LockManager locks = context.getBean(LockManager.class);
+                    context.getBean(JdbcTransactionManager.class).addListener(new TransactionExecutionListener() {
+                        @Override
+                        public void afterBegin(TransactionExecution transaction, Throwable failure) {
+                            locks.current("exports").ifPresent(lease -> Locking.lose("exports", locks));
+                        }
+                    });
+                    List<String> runs = new CopyOnWriteArrayList<>();
+
+                    assertThat(context.getBean(Exports.class).write(runs))
+                            .failsWithin(Duration.ofMinutes(1))
+                            .withThrowableThat()
+                            .withCauseInstanceOf(LockLostException.class);
+                    assertThat(runs).isEmpty();
                 });
     }
 
