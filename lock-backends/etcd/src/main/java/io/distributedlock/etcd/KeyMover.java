@@ -60,11 +60,14 @@ record KeyMover(EtcdConnection connection, EtcdLease lease) {
         return Op.txn(new Cmp[] {unchanged}, new Op[] {put}, new Op[0]);
     }
 
-    /** Starts to move any number of keys. The next call repeats what has failed. */
-    void moveAll(List<OwnKey> keys) {
+    /** Moves any number of keys, one batch at a time, so that calls and renewals still get their replies. */
+    CompletableFuture<?> moveAll(List<OwnKey> keys) {
+        CompletableFuture<?> moved = CompletableFuture.completedFuture(null);
         for (int from = 0; from < keys.size(); from += BATCH_SIZE) {
-            var unused = findAndMove(keys.subList(from, Math.min(keys.size(), from + BATCH_SIZE)));
+            List<OwnKey> batch = keys.subList(from, Math.min(keys.size(), from + BATCH_SIZE));
+            moved = moved.thenCompose(earlier -> findAndMove(batch));
         }
+        return moved;
     }
 
     private CompletableFuture<TxnResponse> commit(List<Op> operations) {
