@@ -3,12 +3,10 @@ package io.distributedlock.aop;
 import io.distributedlock.aop.declaration.CompletionType;
 import io.distributedlock.aop.declaration.LockedMethod;
 import java.util.Collections;
-import java.util.Queue;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -31,15 +29,12 @@ final class HandOverWarning implements MethodInterceptor {
 
     private final LockedMethod locked;
     private final Leases leases;
+    private final MethodFutures futures;
 
-    /** The futures of the method, which inner advice may run several times. */
-    private final Queue<CompletableFuture<?>> futures = new ConcurrentLinkedQueue<>();
-
-    private volatile boolean isCancelled;
-
-    HandOverWarning(LockedMethod locked, Leases leases) {
+    HandOverWarning(LockedMethod locked, Leases leases, MethodFutures futures) {
         this.locked = locked;
         this.leases = leases;
+        this.futures = futures;
     }
 
     /**
@@ -62,19 +57,9 @@ final class HandOverWarning implements MethodInterceptor {
 
     /** Called when the future of the inner advice completes, which can be before that of the method. */
     void checkFuture() {
-        if (!futures.stream().allMatch(HandOverWarning::isDone)) {
+        if (futures.anyRunsExcept(null)) {
             report(locked);
         }
-    }
-
-    /** Cancels the method's own futures. Inner advice, such as a cache, returns another, which does not do that. */
-    void cancelFutures() {
-        isCancelled = true;
-        futures.forEach(Futures::cancel);
-    }
-
-    private static boolean isDone(CompletableFuture<?> future) {
-        return future.toCompletableFuture().isDone(); // a minimal stage does not support isDone()
     }
 
     @Override
@@ -85,7 +70,8 @@ final class HandOverWarning implements MethodInterceptor {
             return call.proceed(); // concurrent attempts of one call share its attributes, and this check is another's
         }
         CompletionType completion = locked.completion();
-        if (isCancelled && (completion == CompletionType.FUTURE || completion == CompletionType.AWAITED_FUTURE)) {
+        if ((completion == CompletionType.FUTURE || completion == CompletionType.AWAITED_FUTURE)
+                && futures.refusesStart()) {
             return CompletableFuture.failedFuture(new CancellationException()); // advice retries without the locks
         }
         if (own != null && locked.isAsync()) {
@@ -101,11 +87,7 @@ final class HandOverWarning implements MethodInterceptor {
         try {
             Object result = call.proceed();
             if (result instanceof CompletableFuture<?> future) {
-                futures.removeIf(HandOverWarning::isDone); // advice that loops must not accumulate their results
                 futures.add(future);
-                if (isCancelled) {
-                    Futures.cancel(future);
-                }
             }
             return completion.isStream() && (own == null || ReactiveCall.isOfReactor(result))
                     ? ReactiveCall.beforeEnd(call.getMethod(), locked, result, check)

@@ -138,6 +138,31 @@ class CancelledThroughAdviceTests {
         });
     }
 
+    /** Retries once, and then waits for a backoff that outlasts the test. */
+    @Aspect
+    static class NeverGivesUp {
+
+        @Around("execution(* *..CancelledThroughAdviceTests.Prices.load(..))")
+        public Object retry(ProceedingJoinPoint call) {
+            return Retries.attempt(call)
+                    .exceptionallyCompose(failure -> Retries.attempt(call))
+                    .exceptionallyCompose(failure -> new CompletableFuture<>());
+        }
+    }
+
+    @Test
+    void endlessRetryDoesNotKeepTheLockOfACancelledCall() {
+        Locking.application(NeverGivesUp.class, Prices.class).run(context -> {
+            CompletableFuture<String> call = context.getBean(Prices.class).load(() -> work);
+            await().until(() -> work.getNumberOfDependents() > 0);
+
+            call.cancel(true);
+
+            await().untilAsserted(() ->
+                    assertThat(context.getBean(LockManager.class).held()).isEmpty());
+        });
+    }
+
     @Test
     void retryInsideTheLockDoesNotStartAnInterruptedAsyncMethodAgain() {
         AtomicInteger starts = new AtomicInteger();
@@ -160,9 +185,14 @@ class CancelledThroughAdviceTests {
     @Aspect
     static class Recovers {
 
+        volatile Supplier<CompletableFuture<String>> fallback = () -> CompletableFuture.completedFuture("later");
+
         @Around("execution(* *..CancelledThroughAdviceTests.Orders.place(..))")
         public Object recover(ProceedingJoinPoint call) throws Throwable {
-            return ((CompletableFuture<?>) call.proceed()).handle((value, failure) -> "later");
+            return ((CompletableFuture<?>) call.proceed())
+                    .thenApply(String::valueOf)
+                    .exceptionallyCompose(failure -> fallback.get())
+                    .copy();
         }
     }
 
@@ -174,8 +204,9 @@ class CancelledThroughAdviceTests {
         }
     }
 
-    @Test
-    void cancelledCallRollsBackAndFreesItsLockAlthoughAdviceRecovers() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void cancelledCallRollsBackAndFreesItsLockAlthoughAdviceRecovers(boolean fallbackWrites) {
         SimpleAsyncTaskExecutor executor = new SimpleAsyncTaskExecutor();
         executor.setTaskDecorator(new ContextPropagatingTaskDecorator());
         CompletableFuture<Void> hasBegun = new CompletableFuture<>();
@@ -195,12 +226,16 @@ class CancelledThroughAdviceTests {
                 mayCommit.join();
                 return "placed";
             });
-            CompletableFuture<String> call =
-                    context.getBean(Orders.class).place(() -> CompletableFuture.supplyAsync(order, executor));
-            await().until(hasBegun::isDone);
+            Supplier<CompletableFuture<String>> write = () -> CompletableFuture.supplyAsync(order, executor);
+            if (fallbackWrites) {
+                context.getBean(Recovers.class).fallback = write;
+            }
+            CompletableFuture<String> call = context.getBean(Orders.class).place(fallbackWrites ? () -> work : write);
+            await().until(() -> hasBegun.isDone() || work.getNumberOfDependents() > 0);
 
             call.cancel(true);
-            await().until(() -> locks.held().isEmpty());
+            await().until(hasBegun::isDone);
+            await().until(() -> locks.held().isEmpty() != fallbackWrites);
             mayCommit.complete(null);
 
             assertThat(outcome)
