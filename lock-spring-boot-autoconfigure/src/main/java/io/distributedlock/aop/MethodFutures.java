@@ -25,7 +25,7 @@ final class MethodFutures {
 
     /** Whether one of them is still running, other than this one. */
     boolean anyRunsExcept(@Nullable Object known) {
-        return futures.stream().anyMatch(future -> !future.equals(known) && !isDone(future));
+        return futures.stream().anyMatch(future -> future != known && !isDone(future));
     }
 
     /** @param ofAdvice the future of the advice, which {@link #refusesStart} cancels */
