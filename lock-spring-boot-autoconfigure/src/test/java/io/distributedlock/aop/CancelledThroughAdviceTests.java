@@ -8,8 +8,6 @@ import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.OnLoss;
 import io.distributedlock.aop.HandedOverTests.AsyncAsUsual;
-import io.distributedlock.aop.HandedOverTests.Database;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
@@ -27,13 +25,8 @@ import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
-import org.springframework.core.task.support.ContextPropagatingTaskDecorator;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
-import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.transaction.support.TransactionTemplate;
 
 /** Advice inside the lock returns a future of its own. A cancellation still reaches that of the method. */
 class CancelledThroughAdviceTests {
@@ -178,70 +171,6 @@ class CancelledThroughAdviceTests {
             await().until(call::isDone);
             await().until(context.getBean(Retries.class).hasEnded::isDone);
             assertThat(starts).hasValue(1);
-        });
-    }
-
-    /** Like a circuit breaker with a fallback. */
-    @Aspect
-    static class Recovers {
-
-        volatile Supplier<CompletableFuture<String>> fallback = () -> CompletableFuture.completedFuture("later");
-
-        @Around("execution(* *..CancelledThroughAdviceTests.Orders.place(..))")
-        public Object recover(ProceedingJoinPoint call) throws Throwable {
-            return ((CompletableFuture<?>) call.proceed())
-                    .thenApply(String::valueOf)
-                    .exceptionallyCompose(failure -> fallback.get())
-                    .copy();
-        }
-    }
-
-    static class Orders {
-
-        @DistributedLock(name = "orders", minHoldTime = "10m")
-        public CompletableFuture<String> place(Supplier<CompletableFuture<String>> work) {
-            return work.get();
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void cancelledCallRollsBackAndFreesItsLockAlthoughAdviceRecovers(boolean fallbackWrites) {
-        SimpleAsyncTaskExecutor executor = new SimpleAsyncTaskExecutor();
-        executor.setTaskDecorator(new ContextPropagatingTaskDecorator());
-        CompletableFuture<Void> hasBegun = new CompletableFuture<>();
-        CompletableFuture<Void> mayCommit = new CompletableFuture<>();
-        CompletableFuture<Integer> outcome = new CompletableFuture<>();
-        Locking.application(Recovers.class, Database.class, Orders.class).run(context -> {
-            LockManager locks = context.getBean(LockManager.class);
-            var transactions = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
-            Supplier<String> order = () -> transactions.execute(status -> {
-                TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-                    @Override
-                    public void afterCompletion(int completion) {
-                        outcome.complete(completion);
-                    }
-                });
-                hasBegun.complete(null);
-                mayCommit.join();
-                return "placed";
-            });
-            Supplier<CompletableFuture<String>> write = () -> CompletableFuture.supplyAsync(order, executor);
-            if (fallbackWrites) {
-                context.getBean(Recovers.class).fallback = write;
-            }
-            CompletableFuture<String> call = context.getBean(Orders.class).place(fallbackWrites ? () -> work : write);
-            await().until(() -> hasBegun.isDone() || work.getNumberOfDependents() > 0);
-
-            call.cancel(true);
-            await().until(hasBegun::isDone);
-            await().until(() -> locks.held().isEmpty() != fallbackWrites);
-            mayCommit.complete(null);
-
-            assertThat(outcome)
-                    .succeedsWithin(Duration.ofMinutes(1))
-                    .isEqualTo(TransactionSynchronization.STATUS_ROLLED_BACK);
-            await().until(() -> Locking.isFree("orders", locks));
         });
     }
 

@@ -30,7 +30,7 @@ public final class CallbackCheck implements BeanPostProcessor, Ordered {
     private static final String FIX =
             "Lock a method of another bean and call it from there, or use LockManager.withLock()."
                     + " At shutdown, do that in the stop() of a SmartLifecycle with the default phase:"
-                    + " locks stop before destroy methods run";
+                    + " the LockManager stops before destroy methods run";
 
     private final ConfigurableListableBeanFactory beans;
     private final LockedMethods methods;

@@ -1,0 +1,163 @@
+package io.distributedlock.aop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.distributedlock.LockManager;
+import io.distributedlock.Locking;
+import io.distributedlock.annotation.DistributedLock;
+import io.distributedlock.aop.HandedOverTests.Database;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.aspectj.lang.ProceedingJoinPoint;
+import org.aspectj.lang.annotation.Around;
+import org.aspectj.lang.annotation.Aspect;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.core.task.support.ContextPropagatingTaskDecorator;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Advice inside the lock reacts to a cancellation with a fallback. Nothing may commit after the release. */
+class CancelledFallbackTests {
+
+    /** Like a circuit breaker, it runs the fallback even if its own future is already cancelled. */
+    @Aspect
+    static class Recovers {
+
+        volatile Supplier<CompletableFuture<String>> fallback = () -> CompletableFuture.completedFuture("later");
+
+        @Around("execution(* *..CancelledFallbackTests.Orders.place(..))")
+        public Object recover(ProceedingJoinPoint call) throws Throwable {
+            return ((CompletableFuture<?>) call.proceed())
+                    .thenApply(String::valueOf)
+                    .exceptionallyCompose(failure -> fallback.get())
+                    .copy();
+        }
+    }
+
+    static class Orders {
+
+        @DistributedLock(name = "orders", minHoldTime = "10m")
+        public CompletableFuture<String> place(Supplier<CompletableFuture<String>> work) {
+            return work.get();
+        }
+    }
+
+    private final CompletableFuture<Void> hasBegun = new CompletableFuture<>();
+    private final CompletableFuture<Void> mayCommit = new CompletableFuture<>();
+    private final CompletableFuture<Integer> outcome = new CompletableFuture<>();
+    private LockManager locks;
+    private TransactionTemplate transactions;
+    private Recovers advice;
+    private Orders orders;
+
+    private void inApplication(Runnable test) {
+        Locking.application(Recovers.class, Database.class, Orders.class).run(context -> {
+            locks = context.getBean(LockManager.class);
+            transactions = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
+            advice = context.getBean(Recovers.class);
+            orders = context.getBean(Orders.class);
+            test.run();
+        });
+    }
+
+    private String write() {
+        return transactions.execute(status -> {
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCompletion(int completion) {
+                    outcome.complete(completion);
+                }
+            });
+            hasBegun.complete(null);
+            mayCommit.join();
+            return "placed";
+        });
+    }
+
+    private CompletableFuture<String> writeOnAnotherThread() {
+        SimpleAsyncTaskExecutor executor = new SimpleAsyncTaskExecutor();
+        executor.setTaskDecorator(new ContextPropagatingTaskDecorator());
+        return CompletableFuture.supplyAsync(this::write, executor);
+    }
+
+    private CompletableFuture<String> pendingCall() {
+        CompletableFuture<String> remote = new CompletableFuture<>();
+        CompletableFuture<String> call = orders.place(() -> remote);
+        await().until(() -> remote.getNumberOfDependents() > 0);
+        return call;
+    }
+
+    private void assertRollbackFreesTheLock() {
+        mayCommit.complete(null);
+        assertThat(outcome)
+                .succeedsWithin(Duration.ofMinutes(1))
+                .isEqualTo(TransactionSynchronization.STATUS_ROLLED_BACK);
+        await().until(() -> Locking.isFree("orders", locks));
+    }
+
+    @Test
+    void methodsTransactionRollsBackAlthoughTheFallbackSucceeds() {
+        inApplication(() -> {
+            CompletableFuture<String> call = orders.place(this::writeOnAnotherThread);
+            await().until(hasBegun::isDone);
+
+            call.cancel(true);
+
+            await().until(() -> locks.held().isEmpty());
+            assertRollbackFreesTheLock();
+        });
+    }
+
+    @Test
+    void fallbackRunsUnderTheLockAndRollsBack() {
+        inApplication(() -> {
+            advice.fallback = this::writeOnAnotherThread;
+
+            pendingCall().cancel(true);
+
+            await().until(hasBegun::isDone);
+            assertThat(locks.held()).hasSize(1);
+            assertRollbackFreesTheLock();
+        });
+    }
+
+    @Test
+    void fallbackDoesNotJoinTheTransactionOfTheCallerThatCancels() {
+        inApplication(() -> {
+            advice.fallback = () -> CompletableFuture.completedFuture(write());
+            mayCommit.complete(null);
+            CompletableFuture<String> call = pendingCall();
+            await().until(() -> call.getNumberOfDependents() > 1); // the lock reacts to a cancellation
+
+            transactions.executeWithoutResult(status -> call.cancel(true));
+
+            assertRollbackFreesTheLock();
+        });
+    }
+
+    @Test
+    @Tag("timing")
+    @ExtendWith(OutputCaptureExtension.class)
+    @ResourceLock(Resources.GLOBAL)
+    void fallbackThatNeverEndsKeepsTheLockForOnlyAMinute(CapturedOutput output) {
+        inApplication(() -> {
+            advice.fallback = CompletableFuture::new;
+
+            pendingCall().cancel(true);
+
+            await().atMost(Duration.ofMinutes(2)).until(() -> Locking.isFree("orders", locks));
+            assertThat(output).contains("was cancelled 60s ago");
+        });
+    }
+}
