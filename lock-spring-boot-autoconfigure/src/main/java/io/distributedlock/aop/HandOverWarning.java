@@ -57,7 +57,7 @@ final class HandOverWarning implements MethodInterceptor {
 
     /** Called when the future of the inner advice completes, which can be before that of the method. */
     void checkFuture() {
-        if (futures.anyRunsExcept(null)) {
+        if (!futures.areDone()) {
             report(locked);
         }
     }
@@ -71,8 +71,9 @@ final class HandOverWarning implements MethodInterceptor {
         }
         CompletionType completion = locked.completion();
         if ((completion == CompletionType.FUTURE || completion == CompletionType.AWAITED_FUTURE)
-                && futures.refusesStart()) {
-            return CompletableFuture.failedFuture(new CancellationException()); // advice retries without the locks
+                && futures.isCancelled()) {
+            return CompletableFuture.failedFuture(
+                    new CancellationException()); // advice retries a call that was given up
         }
         if (own != null && locked.isAsync()) {
             own.checkBeforeMethod(); // an inner proxy may have locked it, and only the outer one has a FenceInterceptor

@@ -13,7 +13,6 @@ final class MethodFutures {
 
     private final Queue<CompletableFuture<?>> futures = new ConcurrentLinkedQueue<>();
     private volatile boolean isCancelled;
-    private volatile @Nullable Object adviceFuture;
 
     void add(CompletableFuture<?> future) {
         futures.removeIf(MethodFutures::isDone); // advice that loops must not accumulate their results
@@ -23,25 +22,23 @@ final class MethodFutures {
         }
     }
 
-    /** Whether one of them is still running, other than this one. */
-    boolean anyRunsExcept(@Nullable Object known) {
-        return futures.stream().anyMatch(future -> future != known && !isDone(future));
+    boolean areDone() {
+        return futures.stream().allMatch(MethodFutures::isDone);
     }
 
-    /** @param ofAdvice the future of the advice, which {@link #refusesStart} cancels */
-    void cancel(@Nullable Object ofAdvice) {
-        adviceFuture = ofAdvice;
+    /** Whether advice has returned this object in place of a future of the method. */
+    boolean areWrappedBy(@Nullable Object returned) {
+        return futures.stream().anyMatch(future -> future != returned);
+    }
+
+    /** Also cancels those that are added later. */
+    void cancel() {
         isCancelled = true;
         futures.forEach(Futures::cancel);
     }
 
-    /** Whether the call is cancelled. If so, it stops waiting for the advice, which might retry forever. */
-    boolean refusesStart() {
-        if (!isCancelled) {
-            return false;
-        }
-        Futures.cancel(adviceFuture);
-        return true;
+    boolean isCancelled() {
+        return isCancelled;
     }
 
     private static boolean isDone(CompletableFuture<?> future) {

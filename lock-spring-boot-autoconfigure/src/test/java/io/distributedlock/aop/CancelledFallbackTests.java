@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.distributedlock.LockManager;
 import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
+import io.distributedlock.aop.CancelledThroughAdviceTests.Retries;
 import io.distributedlock.aop.HandedOverTests.Database;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
@@ -34,11 +37,14 @@ class CancelledFallbackTests {
     @Aspect
     static class Recovers {
 
+        volatile boolean retries;
         volatile Supplier<CompletableFuture<String>> fallback = () -> CompletableFuture.completedFuture("later");
 
         @Around("execution(* *..CancelledFallbackTests.Orders.place(..))")
-        public Object recover(ProceedingJoinPoint call) throws Throwable {
-            return ((CompletableFuture<?>) call.proceed())
+        public Object recover(ProceedingJoinPoint call) {
+            return Retries.attempt(call)
+                    .exceptionallyCompose(
+                            failure -> retries ? Retries.attempt(call) : CompletableFuture.failedFuture(failure))
                     .thenApply(String::valueOf)
                     .exceptionallyCompose(failure -> fallback.get())
                     .copy();
@@ -92,10 +98,14 @@ class CancelledFallbackTests {
     }
 
     private CompletableFuture<String> pendingCall() {
-        CompletableFuture<String> remote = new CompletableFuture<>();
-        CompletableFuture<String> call = orders.place(() -> remote);
-        await().until(() -> remote.getNumberOfDependents() > 0);
+        CompletableFuture<String> call = orders.place(CompletableFuture::new);
+        awaitReturnOfTheMethod(call);
         return call;
+    }
+
+    /** One callback of the call cancels the wait for the lock, and a second one the work. */
+    private static void awaitReturnOfTheMethod(CompletableFuture<String> call) {
+        await().until(() -> call.getNumberOfDependents() > 1);
     }
 
     private void assertRollbackFreesTheLock() {
@@ -119,9 +129,11 @@ class CancelledFallbackTests {
         });
     }
 
-    @Test
-    void fallbackRunsUnderTheLockAndRollsBack() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void fallbackRunsUnderTheLockAndRollsBack(boolean retries) {
         inApplication(() -> {
+            advice.retries = retries;
             advice.fallback = this::writeOnAnotherThread;
 
             pendingCall().cancel(true);
@@ -133,12 +145,43 @@ class CancelledFallbackTests {
     }
 
     @Test
+    void fallbackThatIsAlreadyRunningKeepsTheLock() {
+        CompletableFuture<String> fallback = new CompletableFuture<>();
+        inApplication(() -> {
+            advice.fallback = () -> fallback;
+            CompletableFuture<String> call =
+                    orders.place(() -> CompletableFuture.failedFuture(new IllegalStateException()));
+            awaitReturnOfTheMethod(call);
+
+            call.cancel(true);
+
+            assertThat(locks.held()).hasSize(1);
+            fallback.complete("later");
+            await().until(() -> Locking.isFree("orders", locks));
+        });
+    }
+
+    @Test
+    void workThatCompletesDespiteACancellationKeepsItsMinHoldTime() {
+        inApplication(() -> {
+            CompletableFuture<String> call = orders.place(() -> CompletableFuture.completedFuture(write()));
+            await().until(hasBegun::isDone);
+
+            call.cancel(true);
+            mayCommit.complete(null);
+
+            await().until(() -> locks.held().isEmpty());
+            assertThat(outcome).isCompletedWithValue(TransactionSynchronization.STATUS_COMMITTED);
+            assertThat(Locking.isFree("orders", locks)).isFalse();
+        });
+    }
+
+    @Test
     void fallbackDoesNotJoinTheTransactionOfTheCallerThatCancels() {
         inApplication(() -> {
             advice.fallback = () -> CompletableFuture.completedFuture(write());
             mayCommit.complete(null);
             CompletableFuture<String> call = pendingCall();
-            await().until(() -> call.getNumberOfDependents() > 1); // the lock reacts to a cancellation
 
             transactions.executeWithoutResult(status -> call.cancel(true));
 

@@ -104,7 +104,7 @@ class CancelledThroughAdviceTests {
                     .copy();
         }
 
-        private static CompletableFuture<Object> attempt(ProceedingJoinPoint call) {
+        static CompletableFuture<Object> attempt(ProceedingJoinPoint call) {
             try {
                 return ((CompletableFuture<?>) call.proceed()).thenApply(value -> value);
             } catch (Throwable e) {
@@ -128,31 +128,6 @@ class CancelledThroughAdviceTests {
             await().until(() -> context.getBean(LockManager.class).held().isEmpty());
             await().until(context.getBean(Retries.class).hasEnded::isDone);
             assertThat(starts).hasValue(1);
-        });
-    }
-
-    /** Retries once, and then waits for a backoff that outlasts the test. */
-    @Aspect
-    static class NeverGivesUp {
-
-        @Around("execution(* *..CancelledThroughAdviceTests.Prices.load(..))")
-        public Object retry(ProceedingJoinPoint call) {
-            return Retries.attempt(call)
-                    .exceptionallyCompose(failure -> Retries.attempt(call))
-                    .exceptionallyCompose(failure -> new CompletableFuture<>());
-        }
-    }
-
-    @Test
-    void endlessRetryDoesNotKeepTheLockOfACancelledCall() {
-        Locking.application(NeverGivesUp.class, Prices.class).run(context -> {
-            CompletableFuture<String> call = context.getBean(Prices.class).load(() -> work);
-            await().until(() -> work.getNumberOfDependents() > 0);
-
-            call.cancel(true);
-
-            await().untilAsserted(() ->
-                    assertThat(context.getBean(LockManager.class).held()).isEmpty());
         });
     }
 
