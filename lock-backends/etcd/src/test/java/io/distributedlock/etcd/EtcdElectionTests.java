@@ -15,7 +15,6 @@ import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.ClientBuilder;
 import io.etcd.jetcd.KeyValue;
-import io.etcd.jetcd.options.GetOption;
 import io.etcd.jetcd.options.PutOption;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -190,11 +189,7 @@ class EtcdElectionTests {
     }
 
     private List<KeyValue> keys() throws Exception {
-        ByteSequence prefix = ByteSequence.from(LockKeys.of("/locks", namespace).prefix(), UTF_8);
-        return get(inspector
-                        .getKVClient()
-                        .get(prefix, GetOption.builder().isPrefix(true).build()))
-                .getKvs();
+        return EtcdFixture.keys(inspector, LockKeys.of("/locks", namespace).prefix());
     }
 
     private long onlyLease() throws Exception {

@@ -75,7 +75,7 @@ class EtcdFixture implements BackendFixture {
         return locks;
     }
 
-    private static List<KeyValue> keys(Client inspector, String prefix) throws Exception {
+    static List<KeyValue> keys(Client inspector, String prefix) throws Exception {
         GetOption oldestFirst = GetOption.builder()
                 .isPrefix(true)
                 .withSortField(GetOption.SortTarget.CREATE)

@@ -1,6 +1,5 @@
 package io.distributedlock.etcd;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,11 +7,9 @@ import io.distributedlock.HolderInfo;
 import io.distributedlock.spi.LockBackend;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.testserver.EtcdServerExtension;
-import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.ClientBuilder;
 import io.etcd.jetcd.KeyValue;
-import io.etcd.jetcd.options.GetOption;
 import io.etcd.jetcd.options.LeaseOption;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -149,11 +146,7 @@ class KeptLockMoveTests {
     }
 
     private List<KeyValue> keys() throws Exception {
-        ByteSequence prefix = ByteSequence.from(LockKeys.of("/locks", namespace).prefix(), UTF_8);
-        return get(inspector
-                        .getKVClient()
-                        .get(prefix, GetOption.builder().isPrefix(true).build()))
-                .getKvs();
+        return EtcdFixture.keys(inspector, LockKeys.of("/locks", namespace).prefix());
     }
 
     private static ConditionFactory progress() {
