@@ -33,12 +33,12 @@ record FutureWork(
     }
 
     /**
-     * If advice has returned a future of its own, cancels only that of the method. The advice may react with a
-     * fallback, which must be part of the call, and the locks are held until it has ended.
+     * If advice has returned a future of its own, cancels only that of the method, if there is one. The advice may
+     * run a fallback, which must be part of the call, and the locks are held until it has ended.
      */
     void cancel(Executor threads) {
         MethodFutures own = running.futures();
-        if (end.isDone() || !own.areWrappedBy(returned)) {
+        if (end.isDone() || !running.invocation().hasOtherAdvice() || own.consistOf(returned)) {
             own.cancel();
             Futures.cancel(returned);
             return;
@@ -58,8 +58,8 @@ record FutureWork(
     private void cancelAdviceUnless(boolean hasEnded) {
         if (!hasEnded) {
             log.warn(
-                    "{} was cancelled {}s ago, and advice inside its lock has not completed its future. Cancelling"
-                            + " that future to release the lock. Make the aspect or fallback fail its future"
+                    "{} was cancelled {}s ago, and advice inside its lock has not completed its future. Trying to"
+                            + " cancel that future to release the lock. Make the aspect or fallback fail its future"
                             + " when it gets a CancellationException",
                     running.invocation().locked(),
                     ADVICE_TIMEOUT_SECONDS);

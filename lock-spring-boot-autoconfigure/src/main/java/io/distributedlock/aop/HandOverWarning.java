@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -87,7 +88,7 @@ final class HandOverWarning implements MethodInterceptor {
         check.run(); // the method may never end
         try {
             Object result = call.proceed();
-            if (result instanceof CompletableFuture<?> future) {
+            if (result instanceof CompletionStage<?> future) {
                 futures.add(future);
             }
             return completion.isStream() && (own == null || ReactiveCall.isOfReactor(result))

@@ -2,7 +2,9 @@ package io.distributedlock.aop;
 
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class MethodFutures {
 
-    private final Queue<CompletableFuture<?>> futures = new ConcurrentLinkedQueue<>();
+    private final Queue<CompletionStage<?>> futures = new ConcurrentLinkedQueue<>();
     private volatile boolean isCancelled;
 
-    void add(CompletableFuture<?> future) {
+    void add(CompletionStage<?> future) {
         futures.removeIf(MethodFutures::isDone); // advice that loops must not accumulate their results
         futures.add(future);
         if (isCancelled) {
@@ -26,9 +28,9 @@ final class MethodFutures {
         return futures.stream().allMatch(MethodFutures::isDone);
     }
 
-    /** Whether advice has returned this object in place of a future of the method. */
-    boolean areWrappedBy(@Nullable Object returned) {
-        return futures.stream().anyMatch(future -> future != returned);
+    /** Whether the method has returned this future and no other. It may have thrown, or not have been called. */
+    boolean consistOf(@Nullable Object returned) {
+        return !futures.isEmpty() && futures.stream().noneMatch(future -> future != returned);
     }
 
     /** Also cancels those that are added later. */
@@ -41,7 +43,11 @@ final class MethodFutures {
         return isCancelled;
     }
 
-    private static boolean isDone(CompletableFuture<?> future) {
-        return future.toCompletableFuture().isDone(); // a minimal stage does not support isDone()
+    /** A stage that cannot tell counts as done. */
+    private static boolean isDone(CompletionStage<?> stage) {
+        if (stage instanceof CompletableFuture<?>) {
+            return stage.toCompletableFuture().isDone(); // a minimal stage does not support isDone()
+        }
+        return !(stage instanceof Future<?> future) || future.isDone();
     }
 }

@@ -37,12 +37,13 @@ class CancelledFallbackTests {
     @Aspect
     static class Recovers {
 
+        volatile boolean isOpen;
         volatile boolean retries;
         volatile Supplier<CompletableFuture<String>> fallback = () -> CompletableFuture.completedFuture("later");
 
         @Around("execution(* *..CancelledFallbackTests.Orders.place(..))")
         public Object recover(ProceedingJoinPoint call) {
-            return Retries.attempt(call)
+            return (isOpen ? CompletableFuture.failedFuture(new IllegalStateException("open")) : Retries.attempt(call))
                     .exceptionallyCompose(
                             failure -> retries ? Retries.attempt(call) : CompletableFuture.failedFuture(failure))
                     .thenApply(String::valueOf)
@@ -158,6 +159,26 @@ class CancelledFallbackTests {
             assertThat(locks.held()).hasSize(1);
             fallback.complete("later");
             await().until(() -> Locking.isFree("orders", locks));
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void fallbackKeepsTheLockIfTheMethodHasReturnedNoFuture(boolean isOpen) {
+        inApplication(() -> {
+            advice.isOpen = isOpen;
+            advice.fallback = this::writeOnAnotherThread;
+            CompletableFuture<String> call = orders.place(() -> {
+                throw new IllegalStateException();
+            });
+            awaitReturnOfTheMethod(call);
+            await().until(hasBegun::isDone);
+
+            call.cancel(true);
+
+            await().during(Duration.ofMillis(200))
+                    .untilAsserted(() -> assertThat(locks.held()).hasSize(1));
+            assertRollbackFreesTheLock();
         });
     }
 

@@ -8,7 +8,10 @@ import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.OnLoss;
 import io.distributedlock.aop.HandedOverTests.AsyncAsUsual;
+import java.lang.reflect.Proxy;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -18,11 +21,14 @@ import org.aspectj.lang.annotation.Aspect;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.aop.config.AopConfigUtils;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.scheduling.annotation.Async;
@@ -147,6 +153,61 @@ class CancelledThroughAdviceTests {
             await().until(context.getBean(Retries.class).hasEnded::isDone);
             assertThat(starts).hasValue(1);
         });
+    }
+
+    static class Stages {
+
+        @DistributedLock("stages")
+        public CompletionStage<String> load(CompletionStage<String> work) {
+            return work;
+        }
+    }
+
+    @Aspect
+    static class Timed {
+
+        volatile boolean wraps;
+
+        @Around("execution(* *..CancelledThroughAdviceTests.Stages.*(..))")
+        public Object time(ProceedingJoinPoint call) throws Throwable {
+            CompletionStage<?> stage = (CompletionStage<?>) call.proceed();
+            return wraps ? stage.whenComplete((value, failure) -> {}) : stage;
+        }
+    }
+
+    private void assertStageIsCancelled(ApplicationContext context, CompletionStage<String> stage) {
+        CompletionStage<String> call = context.getBean(Stages.class).load(stage);
+        await().until(() -> work.getNumberOfDependents() > 0);
+
+        call.toCompletableFuture().cancel(true);
+
+        await().untilAsserted(() -> assertThat(work).isCancelled());
+        await().until(() -> context.getBean(LockManager.class).held().isEmpty());
+    }
+
+    /** Redisson's {@code RFuture} is such a stage. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @SuppressWarnings("unchecked")
+    void callerCancelsAStageThatIsNoCompletableFuture(boolean wraps) {
+        CompletionStage<String> stage = (CompletionStage<String>) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {CompletionStage.class, Future.class},
+                (proxy, method, arguments) -> method.invoke(work, arguments));
+        Locking.application(Timed.class, Stages.class).run(context -> {
+            context.getBean(Timed.class).wraps = wraps;
+            assertStageIsCancelled(context, stage);
+        });
+    }
+
+    @Test
+    void callerCancelsThroughAFrozenProxy() {
+        BeanFactoryPostProcessor freeze = beans -> beans.getBeanDefinition(AopConfigUtils.AUTO_PROXY_CREATOR_BEAN_NAME)
+                .getPropertyValues()
+                .add("frozen", true);
+        Locking.application(Timed.class, Stages.class)
+                .withBean("freeze", BeanFactoryPostProcessor.class, () -> freeze)
+                .run(context -> assertStageIsCancelled(context, work));
     }
 
     @Test

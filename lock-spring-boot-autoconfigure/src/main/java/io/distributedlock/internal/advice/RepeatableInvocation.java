@@ -1,5 +1,6 @@
 package io.distributedlock.internal.advice;
 
+import io.distributedlock.aop.LockInterceptor;
 import io.distributedlock.internal.job.Firing;
 import java.util.Arrays;
 import java.util.List;
@@ -62,6 +63,7 @@ final class RepeatableInvocation extends ReflectiveMethodInvocation {
         List<Object> chain = List.of(advice);
         return call -> {
             Firing.attachTo(call); // the advice may proceed on another thread
+            ((ProxyMethodInvocation) call).setUserAttribute(LockInterceptor.HAS_OTHER_ADVICE, true);
             return new RepeatableInvocation(call, beanClass, chain).proceed();
         };
     }
