@@ -7,19 +7,30 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The work that a {@link FutureCall} has started under its locks: the method, with its inner advice.
- *
- * @param returned the future of the method or its advice; {@code null} if they threw or returned none
- * @param end completes with the outcome of the work, which ends the call
- */
-record FutureWork(
-        AsyncCall call, RunningCall running, @Nullable Object returned, CompletableFuture<@Nullable Object> end) {
+/** The work that a {@link FutureCall} has started under its locks: the method, with its inner advice. */
+final class FutureWork {
 
     private static final Logger log = LoggerFactory.getLogger(FutureWork.class);
 
     /** How long a cancelled call waits for its advice. */
     private static final long ADVICE_TIMEOUT_SECONDS = 60;
+
+    private final AsyncCall call;
+    private final RunningCall running;
+    private final CompletableFuture<@Nullable Object> end;
+
+    /** The future of the method or its advice; {@code null} if they threw or returned none. */
+    private final @Nullable Object returned;
+
+    private volatile boolean isCancelledInAdvice;
+
+    private FutureWork(
+            AsyncCall call, RunningCall running, @Nullable Object returned, CompletableFuture<@Nullable Object> end) {
+        this.call = call;
+        this.running = running;
+        this.returned = returned;
+        this.end = end;
+    }
 
     /** Invokes the method on the calling thread. */
     static FutureWork start(AsyncCall call, RunningCall running) {
@@ -32,22 +43,34 @@ record FutureWork(
         }
     }
 
+    /** Completes with the outcome of the work, which ends the call. */
+    CompletableFuture<@Nullable Object> end() {
+        return end;
+    }
+
+    /** Whether the work was cancelled, although its advice may report another outcome. */
+    boolean isCancelledInAdvice() {
+        return isCancelledInAdvice;
+    }
+
     /**
-     * If advice has returned a future of its own, cancels only that of the method, if there is one. The advice may
-     * run a fallback, which must be part of the call, and the locks are held until it has ended.
+     * If advice has returned a future of its own, cancels only that of the method, if there is one. The advice may run
+     * a fallback, which must be part of the call, and the locks are held until it has ended.
      */
     void cancel(Executor threads) {
-        MethodFutures own = running.futures();
-        if (end.isDone() || !running.invocation().hasOtherAdvice() || own.consistOf(returned)) {
-            own.cancel();
-            Futures.cancel(returned);
+        if (end.isDone()
+                || !running.handOver().isOfAdvice(returned, running.invocation().call())) {
+            cancelEverything();
             return;
         }
-        var unused = running.scope().cancel(); // the end of the work waits for the commits
+        isCancelledInAdvice = true;
+        if (!running.futures().areDone()) { // a fallback that is already running may still commit
+            var unused = running.scope().cancel(); // the end of the work waits for the commits
+        }
         // On the cancelling thread, a fallback would join that thread's transaction.
         threads.execute(() -> {
             try (AsyncCall.Scope onThread = call.enter()) {
-                own.cancel();
+                running.futures().cancel();
             }
         });
         end.handle((value, failure) -> true)
@@ -55,11 +78,26 @@ record FutureWork(
                 .thenAcceptAsync(this::cancelAdviceUnless, threads);
     }
 
+    /** Like {@link #cancel}, after a loss. Does not wait for a fallback that is already running without the lock. */
+    void interrupt(Executor threads) {
+        if (running.futures().areDone()) {
+            cancelEverything();
+        } else {
+            cancel(threads);
+        }
+    }
+
+    private void cancelEverything() {
+        running.futures().cancel();
+        Futures.cancel(returned);
+    }
+
     private void cancelAdviceUnless(boolean hasEnded) {
         if (!hasEnded) {
             log.warn(
                     "{} was cancelled {}s ago, and advice inside its lock has not completed its future. Trying to"
-                            + " cancel that future to release the lock. Make the aspect or fallback fail its future"
+                            + " cancel that future and release the lock, although a fallback may still be running."
+                            + " Give the fallback a shorter timeout, or make the aspect fail its future"
                             + " when it gets a CancellationException",
                     running.invocation().locked(),
                     ADVICE_TIMEOUT_SECONDS);

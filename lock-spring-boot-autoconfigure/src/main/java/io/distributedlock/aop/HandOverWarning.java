@@ -63,6 +63,17 @@ final class HandOverWarning implements MethodInterceptor {
         }
     }
 
+    /** Whether the future that a call has returned is known to be that of inner advice, and not the method's. */
+    boolean isOfAdvice(@Nullable Object returned, MethodInvocation call) {
+        if (!futures.isEmpty()) {
+            return futures.areWrappedBy(returned);
+        }
+        // The method threw or was not called, unless a frozen proxy or a concurrent attempt has bypassed this check.
+        return call instanceof ProxyMethodInvocation proxied
+                && proxied.getUserAttribute(LockInterceptor.HAS_OTHER_ADVICE) != null
+                && equals(proxied.getUserAttribute(LockInterceptor.METHOD_CHECK));
+    }
+
     @Override
     public @Nullable Object invoke(MethodInvocation call) throws Throwable {
         LockScope scope = LockScope.innermost();

@@ -28,9 +28,13 @@ final class MethodFutures {
         return futures.stream().allMatch(MethodFutures::isDone);
     }
 
-    /** Whether the method has returned this future and no other. It may have thrown, or not have been called. */
-    boolean consistOf(@Nullable Object returned) {
-        return !futures.isEmpty() && futures.stream().noneMatch(future -> future != returned);
+    boolean isEmpty() {
+        return futures.isEmpty();
+    }
+
+    /** Whether advice has returned this object in place of a future of the method. */
+    boolean areWrappedBy(@Nullable Object returned) {
+        return futures.stream().anyMatch(future -> future != returned);
     }
 
     /** Also cancels those that are added later. */

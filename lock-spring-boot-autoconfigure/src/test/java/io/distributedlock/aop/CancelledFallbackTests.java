@@ -110,10 +110,12 @@ class CancelledFallbackTests {
     }
 
     private void assertRollbackFreesTheLock() {
+        assertLockIsFreedAfter(TransactionSynchronization.STATUS_ROLLED_BACK);
+    }
+
+    private void assertLockIsFreedAfter(int completion) {
         mayCommit.complete(null);
-        assertThat(outcome)
-                .succeedsWithin(Duration.ofMinutes(1))
-                .isEqualTo(TransactionSynchronization.STATUS_ROLLED_BACK);
+        assertThat(outcome).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(completion);
         await().until(() -> Locking.isFree("orders", locks));
     }
 
@@ -164,7 +166,7 @@ class CancelledFallbackTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void fallbackKeepsTheLockIfTheMethodHasReturnedNoFuture(boolean isOpen) {
+    void runningFallbackCommitsUnderTheLockIfTheMethodHasReturnedNoFuture(boolean isOpen) {
         inApplication(() -> {
             advice.isOpen = isOpen;
             advice.fallback = this::writeOnAnotherThread;
@@ -178,7 +180,7 @@ class CancelledFallbackTests {
 
             await().during(Duration.ofMillis(200))
                     .untilAsserted(() -> assertThat(locks.held()).hasSize(1));
-            assertRollbackFreesTheLock();
+            assertLockIsFreedAfter(TransactionSynchronization.STATUS_COMMITTED);
         });
     }
 

@@ -9,15 +9,20 @@ import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.OnLoss;
 import io.distributedlock.aop.HandedOverTests.AsyncAsUsual;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.aspectj.lang.ProceedingJoinPoint;
 import org.aspectj.lang.annotation.Around;
 import org.aspectj.lang.annotation.Aspect;
+import org.aspectj.lang.annotation.Before;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +35,7 @@ import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.annotation.Order;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
@@ -161,6 +167,11 @@ class CancelledThroughAdviceTests {
         public CompletionStage<String> load(CompletionStage<String> work) {
             return work;
         }
+
+        @DistributedLock("stage:#{#id}")
+        public CompletableFuture<String> loadOne(int id, List<CompletableFuture<String>> work) {
+            return work.get(id);
+        }
     }
 
     @Aspect
@@ -208,6 +219,70 @@ class CancelledThroughAdviceTests {
         Locking.application(Timed.class, Stages.class)
                 .withBean("freeze", BeanFactoryPostProcessor.class, () -> freeze)
                 .run(context -> assertStageIsCancelled(context, work));
+    }
+
+    @Aspect
+    @Order(1000)
+    static class FanOut {
+
+        final List<CompletableFuture<?>> attempts = new ArrayList<>();
+
+        @Around("execution(* *..CancelledThroughAdviceTests.Stages.loadOne(..))")
+        public Object loadBoth(ProceedingJoinPoint call) throws Throwable {
+            for (int id = 0; id < 2; id++) {
+                attempts.add((CompletableFuture<?>) call.proceed(new Object[] {id, call.getArgs()[1]}));
+            }
+            return attempts.get(0);
+        }
+    }
+
+    /** Keeps each attempt inside its lock until the other one is there too. */
+    @Aspect
+    static class Together {
+
+        private final CyclicBarrier both = new CyclicBarrier(2);
+
+        @Before("execution(* *..CancelledThroughAdviceTests.Stages.loadOne(..))")
+        public void awaitTheOther() throws Exception {
+            both.await(1, TimeUnit.MINUTES);
+        }
+    }
+
+    @Test
+    void outerAdviceCancelsConcurrentAttempts() {
+        List<CompletableFuture<String>> both = List.of(work, new CompletableFuture<>());
+        Locking.application(FanOut.class, Together.class, Stages.class).run(context -> {
+            var unused = context.getBean(Stages.class).loadOne(0, both);
+            await().until(() -> both.stream().allMatch(each -> each.getNumberOfDependents() > 0));
+
+            context.getBean(FanOut.class).attempts.forEach(attempt -> attempt.cancel(true));
+
+            await().untilAsserted(() -> assertThat(both).allMatch(Future::isCancelled));
+        });
+    }
+
+    @Aspect
+    static class Replaces {
+
+        final CompletableFuture<String> fallback = new CompletableFuture<>();
+
+        @Around("execution(* *..CancelledThroughAdviceTests.Prices.*(..))")
+        public Object skipTheMethod() {
+            return fallback;
+        }
+    }
+
+    @Test
+    void lossInterruptsAFallbackThatIsAlreadyRunning() {
+        Locking.application(Replaces.class, Prices.class).run(context -> {
+            CompletableFuture<String> fallback = context.getBean(Replaces.class).fallback;
+            var unused = context.getBean(Prices.class).update(() -> work);
+            await().until(() -> fallback.getNumberOfDependents() > 0);
+
+            Locking.lose("prices", context.getBean(LockManager.class));
+
+            await().untilAsserted(() -> assertThat(fallback).isCancelled());
+        });
     }
 
     @Test
