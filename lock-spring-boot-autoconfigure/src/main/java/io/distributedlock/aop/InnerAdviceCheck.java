@@ -68,7 +68,7 @@ final class InnerAdviceCheck {
                 && inner.getAdvice() instanceof CacheInterceptor cache
                 && subscribesItself(cache.getCacheOperationSource(), locked, type)) {
             log.warn(
-                    "{} keeps working without its lock if its caller cancels,"
+                    "{} can keep working without its lock if its caller cancels,"
                             + " because the cache inside the lock subscribes to it too."
                             + " Move its cache and security annotations to a calling bean."
                             + " If no method of the application needs its lock to protect a cache,"

@@ -43,7 +43,7 @@ import reactor.core.publisher.Sinks;
 @ResourceLock(Resources.GLOBAL)
 class CachedStreamTests {
 
-    private static final String WARNING = " keeps working without its lock";
+    private static final String WARNING = " can keep working without its lock";
 
     static class Prices {
         @Cacheable("all")
