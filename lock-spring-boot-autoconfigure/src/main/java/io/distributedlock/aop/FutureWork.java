@@ -7,30 +7,19 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The work that a {@link FutureCall} has started under its locks: the method, with its inner advice. */
-final class FutureWork {
+/**
+ * The work that a {@link FutureCall} has started under its locks: the method, with its inner advice.
+ *
+ * @param returned the future of the method or its advice; {@code null} if they threw or returned none
+ * @param end completes with the outcome of the work, which ends the call
+ */
+record FutureWork(
+        AsyncCall call, RunningCall running, @Nullable Object returned, CompletableFuture<@Nullable Object> end) {
 
     private static final Logger log = LoggerFactory.getLogger(FutureWork.class);
 
     /** How long a cancelled call waits for its advice. */
     private static final long ADVICE_TIMEOUT_SECONDS = 60;
-
-    private final AsyncCall call;
-    private final RunningCall running;
-    private final CompletableFuture<@Nullable Object> end;
-
-    /** The future of the method or its advice; {@code null} if they threw or returned none. */
-    private final @Nullable Object returned;
-
-    private volatile boolean isCancelledInAdvice;
-
-    private FutureWork(
-            AsyncCall call, RunningCall running, @Nullable Object returned, CompletableFuture<@Nullable Object> end) {
-        this.call = call;
-        this.running = running;
-        this.returned = returned;
-        this.end = end;
-    }
 
     /** Invokes the method on the calling thread. */
     static FutureWork start(AsyncCall call, RunningCall running) {
@@ -43,16 +32,6 @@ final class FutureWork {
         }
     }
 
-    /** Completes with the outcome of the work, which ends the call. */
-    CompletableFuture<@Nullable Object> end() {
-        return end;
-    }
-
-    /** Whether the work was cancelled, although its advice may report another outcome. */
-    boolean isCancelledInAdvice() {
-        return isCancelledInAdvice;
-    }
-
     /**
      * If advice has returned a future of its own, cancels only that of the method, if there is one. The advice may run
      * a fallback, which must be part of the call, and the locks are held until it has ended.
@@ -63,10 +42,7 @@ final class FutureWork {
             cancelEverything();
             return;
         }
-        isCancelledInAdvice = true;
-        if (!running.futures().areDone()) { // a fallback that is already running may still commit
-            var unused = running.scope().cancel(); // the end of the work waits for the commits
-        }
+        var unused = running.scope().cancel(); // the end of the work waits for the commits
         // On the cancelling thread, a fallback would join that thread's transaction.
         threads.execute(() -> {
             try (AsyncCall.Scope onThread = call.enter()) {

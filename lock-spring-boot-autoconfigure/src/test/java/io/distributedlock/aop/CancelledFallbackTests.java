@@ -10,6 +10,7 @@ import io.distributedlock.aop.CancelledThroughAdviceTests.Retries;
 import io.distributedlock.aop.HandedOverTests.Database;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.aspectj.lang.ProceedingJoinPoint;
 import org.aspectj.lang.annotation.Around;
@@ -110,12 +111,10 @@ class CancelledFallbackTests {
     }
 
     private void assertRollbackFreesTheLock() {
-        assertLockIsFreedAfter(TransactionSynchronization.STATUS_ROLLED_BACK);
-    }
-
-    private void assertLockIsFreedAfter(int completion) {
         mayCommit.complete(null);
-        assertThat(outcome).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(completion);
+        assertThat(outcome)
+                .succeedsWithin(Duration.ofMinutes(1))
+                .isEqualTo(TransactionSynchronization.STATUS_ROLLED_BACK);
         await().until(() -> Locking.isFree("orders", locks));
     }
 
@@ -166,7 +165,7 @@ class CancelledFallbackTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void runningFallbackCommitsUnderTheLockIfTheMethodHasReturnedNoFuture(boolean isOpen) {
+    void runningFallbackKeepsTheLockAndRollsBackIfTheMethodHasReturnedNoFuture(boolean isOpen) {
         inApplication(() -> {
             advice.isOpen = isOpen;
             advice.fallback = this::writeOnAnotherThread;
@@ -180,7 +179,28 @@ class CancelledFallbackTests {
 
             await().during(Duration.ofMillis(200))
                     .untilAsserted(() -> assertThat(locks.held()).hasSize(1));
-            assertLockIsFreedAfter(TransactionSynchronization.STATUS_COMMITTED);
+            assertRollbackFreesTheLock();
+        });
+    }
+
+    @Test
+    void transactionThatOutlivesTheMethodsFutureRollsBackWhileTheFallbackRuns() {
+        CompletableFuture<String> fallback = new CompletableFuture<>();
+        inApplication(() -> {
+            advice.fallback = () -> fallback;
+            CompletableFuture<String> call = orders.place(() -> {
+                var unused = writeOnAnotherThread();
+                return CompletableFuture.failedFuture(new TimeoutException());
+            });
+            awaitReturnOfTheMethod(call);
+            await().until(hasBegun::isDone);
+
+            call.cancel(true);
+            mayCommit.complete(null);
+
+            await().until(outcome::isDone);
+            fallback.complete("later");
+            assertRollbackFreesTheLock();
         });
     }
 
