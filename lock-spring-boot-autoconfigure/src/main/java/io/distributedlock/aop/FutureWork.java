@@ -54,9 +54,12 @@ record FutureWork(
                 .thenAcceptAsync(this::cancelAdviceUnless, threads);
     }
 
-    /** Like {@link #cancel}, after a loss. Does not wait for a fallback that is already running without the lock. */
+    /**
+     * Like {@link #cancel}, after a loss. Does not wait for a fallback that is already running without the lock, unless
+     * an earlier cancellation may have started it.
+     */
     void interrupt(Executor threads) {
-        if (running.futures().areDone()) {
+        if (running.futures().areDone() && !running.scope().isCancelled()) {
             cancelEverything();
         } else {
             cancel(threads);

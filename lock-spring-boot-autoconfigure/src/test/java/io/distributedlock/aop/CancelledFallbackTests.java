@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.distributedlock.LockManager;
 import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
+import io.distributedlock.annotation.OnLoss;
 import io.distributedlock.aop.CancelledThroughAdviceTests.Retries;
 import io.distributedlock.aop.HandedOverTests.Database;
 import java.time.Duration;
@@ -42,7 +43,7 @@ class CancelledFallbackTests {
         volatile boolean retries;
         volatile Supplier<CompletableFuture<String>> fallback = () -> CompletableFuture.completedFuture("later");
 
-        @Around("execution(* *..CancelledFallbackTests.Orders.place(..))")
+        @Around("execution(* *..CancelledFallbackTests.Orders.place*(..))")
         public Object recover(ProceedingJoinPoint call) {
             return (isOpen ? CompletableFuture.failedFuture(new IllegalStateException("open")) : Retries.attempt(call))
                     .exceptionallyCompose(
@@ -58,6 +59,11 @@ class CancelledFallbackTests {
         @DistributedLock(name = "orders", minHoldTime = "10m")
         public CompletableFuture<String> place(Supplier<CompletableFuture<String>> work) {
             return work.get();
+        }
+
+        @DistributedLock(name = "orders", onLoss = OnLoss.INTERRUPT)
+        public CompletableFuture<String> placeUntilLost() {
+            return new CompletableFuture<>();
         }
     }
 
@@ -200,6 +206,31 @@ class CancelledFallbackTests {
 
             await().until(outcome::isDone);
             fallback.complete("later");
+            assertRollbackFreesTheLock();
+        });
+    }
+
+    @Test
+    void fallbackOfACancellationRollsBackAfterALoss() {
+        CompletableFuture<CompletableFuture<Void>> fallback = new CompletableFuture<>();
+        inApplication(() -> {
+            advice.fallback = () -> {
+                CompletableFuture<Void> mayBegin = new CompletableFuture<>();
+                Runnable later = new ContextPropagatingTaskDecorator().decorate(this::write);
+                fallback.complete(mayBegin);
+                return mayBegin.thenRunAsync(later, new SimpleAsyncTaskExecutor())
+                        .thenApply(written -> "later");
+            };
+            CompletableFuture<String> call = orders.placeUntilLost();
+            awaitReturnOfTheMethod(call);
+            call.cancel(true);
+            await().until(fallback::isDone);
+
+            Locking.lose("orders", locks);
+
+            // The loss is handled on another thread, and nothing shows that it has changed nothing.
+            await().pollDelay(Duration.ofMillis(300))
+                    .until(() -> fallback.join().complete(null));
             assertRollbackFreesTheLock();
         });
     }
