@@ -18,7 +18,7 @@ record FutureWork(
 
     private static final Logger log = LoggerFactory.getLogger(FutureWork.class);
 
-    /** How long a cancelled call waits for its advice. */
+    /** How long advice may take to end after a cancellation or a loss. */
     private static final long ADVICE_TIMEOUT_SECONDS = 60;
 
     /** Invokes the method on the calling thread. */
@@ -37,32 +37,42 @@ record FutureWork(
      * a fallback, which must be part of the call, and the locks are held until it has ended.
      */
     void cancel(Executor threads) {
-        if (end.isDone()
-                || !running.handOver().isOfAdvice(returned, running.invocation().call())) {
+        if (!isAdviceRunning()) {
             cancelEverything();
             return;
         }
         var unused = running.scope().cancel(); // the end of the work waits for the commits
         // On the cancelling thread, a fallback would join that thread's transaction.
-        threads.execute(() -> {
-            try (AsyncCall.Scope onThread = call.enter()) {
-                running.futures().cancel();
-            }
-        });
+        threads.execute(this::cancelMethod);
         end.handle((value, failure) -> true)
                 .completeOnTimeout(false, ADVICE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .thenAcceptAsync(this::cancelAdviceUnless, threads);
     }
 
     /**
-     * Like {@link #cancel}, after a loss. Does not wait for a fallback that is already running without the lock, unless
-     * an earlier cancellation may have started it.
+     * Cancels the work after a loss. There is no lock left to keep for a fallback, so the advice's future is cancelled
+     * too. That may not stop the fallback, so the scope stays open to roll its transactions back.
      */
-    void interrupt(Executor threads) {
-        if (running.futures().areDone() && !running.scope().isCancelled()) {
-            cancelEverything();
-        } else {
-            cancel(threads);
+    void interrupt() {
+        if (isAdviceRunning()) {
+            var unused = running.scope().cancel(); // the advice may turn the cancellation into another outcome
+            cancelMethod();
+        }
+        if (isAdviceRunning()) { // most advice ends with the method
+            running.scope().delayEnd(ADVICE_TIMEOUT_SECONDS);
+        }
+        cancelEverything();
+    }
+
+    private boolean isAdviceRunning() {
+        return !end.isDone()
+                && running.handOver().isOfAdvice(returned, running.invocation().call());
+    }
+
+    /** The advice reacts on this thread, as part of the call. */
+    private void cancelMethod() {
+        try (AsyncCall.Scope onThread = call.enter()) {
+            running.futures().cancel();
         }
     }
 

@@ -1,6 +1,5 @@
 package io.distributedlock.aop;
 
-import io.distributedlock.aop.declaration.CompletionType;
 import io.distributedlock.aop.declaration.LockedMethod;
 import java.util.Collections;
 import java.util.Set;
@@ -81,9 +80,7 @@ final class HandOverWarning implements MethodInterceptor {
         if (own != null && !own.leases().equals(leases)) {
             return call.proceed(); // concurrent attempts of one call share its attributes, and this check is another's
         }
-        CompletionType completion = locked.completion();
-        if ((completion == CompletionType.FUTURE || completion == CompletionType.AWAITED_FUTURE)
-                && futures.isCancelled()) {
+        if (futures.isCancelled()) {
             return CompletableFuture.failedFuture(
                     new CancellationException()); // advice retries a call that was given up
         }
@@ -102,7 +99,7 @@ final class HandOverWarning implements MethodInterceptor {
             if (result instanceof CompletionStage<?> future) {
                 futures.add(future);
             }
-            return completion.isStream() && (own == null || ReactiveCall.isOfReactor(result))
+            return locked.completion().isStream() && (own == null || ReactiveCall.isOfReactor(result))
                     ? ReactiveCall.beforeEnd(call.getMethod(), locked, result, check)
                     : result;
         } finally {

@@ -1,17 +1,25 @@
 package io.distributedlock.aop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.distributedlock.Lease;
+import io.distributedlock.LockLostException;
 import io.distributedlock.LockManager;
 import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.OnLoss;
 import io.distributedlock.aop.CancelledThroughAdviceTests.Retries;
+import io.distributedlock.aop.HandedOverTests.AsyncAsUsual;
 import io.distributedlock.aop.HandedOverTests.Database;
 import java.time.Duration;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.aspectj.lang.ProceedingJoinPoint;
 import org.aspectj.lang.annotation.Around;
@@ -22,11 +30,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.core.task.support.ContextPropagatingTaskDecorator;
+import org.springframework.scheduling.annotation.Async;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -39,18 +49,28 @@ class CancelledFallbackTests {
     @Aspect
     static class Recovers {
 
+        final CompletableFuture<Void> isCancelled = new CompletableFuture<>();
         volatile boolean isOpen;
         volatile boolean retries;
         volatile Supplier<CompletableFuture<String>> fallback = () -> CompletableFuture.completedFuture("later");
 
         @Around("execution(* *..CancelledFallbackTests.Orders.place*(..))")
         public Object recover(ProceedingJoinPoint call) {
-            return (isOpen ? CompletableFuture.failedFuture(new IllegalStateException("open")) : Retries.attempt(call))
+            CompletableFuture<String> own = (isOpen
+                            ? CompletableFuture.failedFuture(new IllegalStateException("open"))
+                            : Retries.attempt(call))
                     .exceptionallyCompose(
                             failure -> retries ? Retries.attempt(call) : CompletableFuture.failedFuture(failure))
                     .thenApply(String::valueOf)
                     .exceptionallyCompose(failure -> fallback.get())
                     .copy();
+            // Callbacks run in reverse order, so this one runs after the call has reacted.
+            var unused = own.whenComplete((value, failure) -> {
+                if (own.isCancelled()) {
+                    isCancelled.complete(null);
+                }
+            });
+            return own;
         }
     }
 
@@ -62,8 +82,14 @@ class CancelledFallbackTests {
         }
 
         @DistributedLock(name = "orders", onLoss = OnLoss.INTERRUPT)
-        public CompletableFuture<String> placeUntilLost() {
-            return new CompletableFuture<>();
+        public CompletableFuture<String> placeUntilLost(Supplier<CompletableFuture<String>> work) {
+            return work.get();
+        }
+
+        @Async
+        @DistributedLock(name = "orders", onLoss = OnLoss.INTERRUPT)
+        public CompletableFuture<String> placeLater(CompletableFuture<String> work) {
+            return work;
         }
     }
 
@@ -74,15 +100,18 @@ class CancelledFallbackTests {
     private TransactionTemplate transactions;
     private Recovers advice;
     private Orders orders;
+    private Stock stock;
 
     private void inApplication(Runnable test) {
-        Locking.application(Recovers.class, Database.class, Orders.class).run(context -> {
-            locks = context.getBean(LockManager.class);
-            transactions = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
-            advice = context.getBean(Recovers.class);
-            orders = context.getBean(Orders.class);
-            test.run();
-        });
+        Locking.application(Recovers.class, Database.class, AsyncAsUsual.class, Orders.class, Stock.class)
+                .run(context -> {
+                    locks = context.getBean(LockManager.class);
+                    transactions = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
+                    advice = context.getBean(Recovers.class);
+                    orders = context.getBean(Orders.class);
+                    stock = context.getBean(Stock.class);
+                    test.run();
+                });
     }
 
     private String write() {
@@ -116,6 +145,14 @@ class CancelledFallbackTests {
         await().until(() -> call.getNumberOfDependents() > 1);
     }
 
+    private void abort(CompletableFuture<String> call, boolean byLoss) {
+        if (byLoss) {
+            Locking.lose("orders", locks);
+        } else {
+            call.cancel(true);
+        }
+    }
+
     private void assertRollbackFreesTheLock() {
         mayCommit.complete(null);
         assertThat(outcome)
@@ -124,15 +161,21 @@ class CancelledFallbackTests {
         await().until(() -> Locking.isFree("orders", locks));
     }
 
-    @Test
-    void methodsTransactionRollsBackAlthoughTheFallbackSucceeds() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void methodsTransactionRollsBackAlthoughTheFallbackSucceeds(boolean byLoss) {
+        CompletableFuture<Lease> lease = new CompletableFuture<>();
         inApplication(() -> {
-            CompletableFuture<String> call = orders.place(this::writeOnAnotherThread);
+            CompletableFuture<String> call = orders.placeUntilLost(() -> {
+                lease.complete(locks.currentAll().get(0));
+                return writeOnAnotherThread();
+            });
+            awaitReturnOfTheMethod(call);
             await().until(hasBegun::isDone);
 
-            call.cancel(true);
+            abort(call, byLoss);
 
-            await().until(() -> locks.held().isEmpty());
+            await().until(() -> Leases.isClosed(lease.join()));
             assertRollbackFreesTheLock();
         });
     }
@@ -210,28 +253,126 @@ class CancelledFallbackTests {
         });
     }
 
-    @Test
-    void fallbackOfACancellationRollsBackAfterALoss() {
-        CompletableFuture<CompletableFuture<Void>> fallback = new CompletableFuture<>();
-        inApplication(() -> {
-            advice.fallback = () -> {
-                CompletableFuture<Void> mayBegin = new CompletableFuture<>();
-                Runnable later = new ContextPropagatingTaskDecorator().decorate(this::write);
-                fallback.complete(mayBegin);
-                return mayBegin.thenRunAsync(later, new SimpleAsyncTaskExecutor())
-                        .thenApply(written -> "later");
-            };
-            CompletableFuture<String> call = orders.placeUntilLost();
-            awaitReturnOfTheMethod(call);
+    enum Trigger {
+        LOSS,
+        CANCELLATION,
+        OPEN_BREAKER
+    }
+
+    /** Loses the lock of a call with an asynchronous fallback. Returns the fallback's write, which has not begun. */
+    private Runnable loseWithAFallbackOf(Trigger trigger) {
+        CompletableFuture<Runnable> write = new CompletableFuture<>();
+        advice.isOpen = trigger == Trigger.OPEN_BREAKER;
+        advice.fallback = () -> {
+            write.complete(new ContextPropagatingTaskDecorator().decorate(this::write));
+            return new CompletableFuture<>();
+        };
+        CompletableFuture<String> call = orders.placeUntilLost(CompletableFuture::new);
+        awaitReturnOfTheMethod(call);
+        if (trigger == Trigger.CANCELLATION) {
             call.cancel(true);
-            await().until(fallback::isDone);
+            await().until(write::isDone);
+        }
+
+        Locking.lose("orders", locks);
+
+        await().until(advice.isCancelled::isDone);
+        mayCommit.complete(null);
+        return write.join();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void lossCancelsTheAdviceAndRollsItsFallbackBack(Trigger trigger) {
+        inApplication(() -> {
+            Runnable write = loseWithAFallbackOf(trigger);
+
+            assertThatThrownBy(write::run).isInstanceOfAny(LockLostException.class, CancellationException.class);
+            assertRollbackFreesTheLock();
+        });
+    }
+
+    @Test
+    @Tag("timing")
+    void workThatAFallbackLeavesBehindCommitsAgainAMinuteAfterALoss() {
+        inApplication(() -> {
+            Runnable write = loseWithAFallbackOf(Trigger.LOSS);
+
+            assertThatThrownBy(write::run).isInstanceOfAny(LockLostException.class, CancellationException.class);
+            await().atMost(Duration.ofMinutes(2))
+                    .untilAsserted(() -> assertThatNoException().isThrownBy(write::run));
+        });
+    }
+
+    @Test
+    void lossRollsASynchronousFallbackBackButNoLaterWork() {
+        CompletableFuture<Runnable> later = new CompletableFuture<>();
+        inApplication(() -> {
+            advice.fallback = () -> CompletableFuture.completedFuture(write());
+            mayCommit.complete(null);
+            awaitReturnOfTheMethod(orders.placeUntilLost(() -> {
+                later.complete(new ContextPropagatingTaskDecorator().decorate(this::write));
+                return new CompletableFuture<>();
+            }));
 
             Locking.lose("orders", locks);
 
-            // The loss is handled on another thread, and nothing shows that it has changed nothing.
-            await().pollDelay(Duration.ofMillis(300))
-                    .until(() -> fallback.join().complete(null));
             assertRollbackFreesTheLock();
+            await().untilAsserted(() -> assertThatNoException().isThrownBy(later.join()::run));
+        });
+    }
+
+    /** The lock of an {@code @Async} method is not propagated, so nothing could roll such a fallback back. */
+    @Test
+    void lossStartsNoFallbackOfAnAsyncMethod() {
+        AtomicInteger fallbacks = new AtomicInteger();
+        CompletableFuture<String> work = new CompletableFuture<>();
+        inApplication(() -> {
+            advice.fallback = () -> CompletableFuture.completedFuture("later " + fallbacks.incrementAndGet());
+            CompletableFuture<String> call = orders.placeLater(work);
+            await().until(() -> work.getNumberOfDependents() > 0);
+
+            Locking.lose("orders", locks);
+
+            assertThat(call)
+                    .failsWithin(Duration.ofMinutes(1))
+                    .withThrowableOfType(ExecutionException.class)
+                    .withCauseInstanceOf(LockLostException.class);
+            assertThat(advice.isCancelled).isDone();
+            assertThat(fallbacks).hasValue(0);
+        });
+    }
+
+    static class Stock {
+
+        @DistributedLock(name = "orders", onLoss = OnLoss.INTERRUPT)
+        public CompletableFuture<String> reserve(Supplier<CompletableFuture<String>> work) {
+            return work.get();
+        }
+
+        @DistributedLock(name = "orders", waitTime = "1m")
+        public String reserveLater(Supplier<String> work) {
+            return work.get();
+        }
+    }
+
+    /** The manual's advice for a fallback that writes: it belongs to the caller, and calls a locked method. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void fallbackOfTheCallerCommitsUnderItsOwnLock(boolean byLoss) {
+        inApplication(() -> {
+            CompletableFuture<String> call = stock.reserve(CompletableFuture::new);
+            awaitReturnOfTheMethod(call);
+            CompletableFuture<String> recovered =
+                    call.exceptionallyAsync(failure -> stock.reserveLater(this::write), new SimpleAsyncTaskExecutor());
+
+            abort(call, byLoss);
+
+            await().until(hasBegun::isDone);
+            assertThat(Locking.isFree("orders", locks)).isFalse();
+            mayCommit.complete(null);
+            assertThat(recovered).succeedsWithin(Duration.ofMinutes(1));
+            assertThat(outcome).isCompletedWithValue(TransactionSynchronization.STATUS_COMMITTED);
         });
     }
 

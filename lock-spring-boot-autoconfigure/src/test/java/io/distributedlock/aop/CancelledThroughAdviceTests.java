@@ -7,7 +7,6 @@ import io.distributedlock.LockManager;
 import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.OnLoss;
-import io.distributedlock.aop.HandedOverTests.AsyncAsUsual;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,13 +36,10 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
-import org.springframework.scheduling.annotation.Async;
-import org.springframework.scheduling.annotation.EnableAsync;
 
 /** Advice inside the lock returns a future of its own. A cancellation still reaches that of the method. */
 class CancelledThroughAdviceTests {
 
-    @EnableAsync
     @EnableCaching
     static class Caching {
 
@@ -64,13 +60,6 @@ class CancelledThroughAdviceTests {
         @CacheEvict("prices")
         @DistributedLock(name = "prices", onLoss = OnLoss.INTERRUPT)
         public CompletableFuture<String> update(Supplier<CompletableFuture<String>> work) {
-            return work.get();
-        }
-
-        @Async
-        @CacheEvict("prices")
-        @DistributedLock(name = "prices", onLoss = OnLoss.INTERRUPT)
-        public CompletableFuture<String> updateLater(Supplier<CompletableFuture<String>> work) {
             return work.get();
         }
     }
@@ -144,10 +133,10 @@ class CancelledThroughAdviceTests {
     }
 
     @Test
-    void retryInsideTheLockDoesNotStartAnInterruptedAsyncMethodAgain() {
+    void retryInsideTheLockDoesNotStartAnInterruptedMethodAgain() {
         AtomicInteger starts = new AtomicInteger();
-        Locking.application(Retries.class, AsyncAsUsual.class, Prices.class).run(context -> {
-            CompletableFuture<String> call = context.getBean(Prices.class).updateLater(() -> {
+        Locking.application(Retries.class, Prices.class).run(context -> {
+            var unused = context.getBean(Prices.class).update(() -> {
                 starts.incrementAndGet();
                 return work;
             });
@@ -155,7 +144,6 @@ class CancelledThroughAdviceTests {
 
             Locking.lose("prices", context.getBean(LockManager.class));
 
-            await().until(call::isDone);
             await().until(context.getBean(Retries.class).hasEnded::isDone);
             assertThat(starts).hasValue(1);
         });
@@ -288,10 +276,5 @@ class CancelledThroughAdviceTests {
     @Test
     void lossInterrupts() {
         assertWorkIsCancelled(Prices::update, true);
-    }
-
-    @Test
-    void lossInterruptsAnAsyncMethod() {
-        assertWorkIsCancelled(Prices::updateLater, true);
     }
 }
