@@ -377,6 +377,23 @@ class CancelledFallbackTests {
     }
 
     @Test
+    void lossStopsTheWorkWhileAFallbackOfTheCallerBlocks() {
+        CompletableFuture<String> work = new CompletableFuture<>();
+        inApplication(() -> {
+            CompletableFuture<String> call = stock.reserve(() -> work);
+            awaitReturnOfTheMethod(call);
+            var unused = call.exceptionally(failure -> stock.reserveLater(this::write));
+
+            Locking.lose("orders", locks);
+
+            await().until(hasBegun::isDone);
+            await().untilAsserted(() -> assertThat(work).isCancelled());
+            mayCommit.complete(null);
+            assertThatThrownBy(call::join).hasCauseInstanceOf(LockLostException.class);
+        });
+    }
+
+    @Test
     void workThatCompletesDespiteACancellationKeepsItsMinHoldTime() {
         inApplication(() -> {
             CompletableFuture<String> call = orders.place(() -> CompletableFuture.completedFuture(write()));
