@@ -393,6 +393,30 @@ class CancelledFallbackTests {
         });
     }
 
+    /** The exception of the commit goes to a future that nobody reads. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @ExtendWith(OutputCaptureExtension.class)
+    @ResourceLock(Resources.GLOBAL)
+    void writeThatACancellationRollsBackIsLogged(boolean hasItsOwnLock, CapturedOutput output) {
+        inApplication(() -> {
+            advice.fallback =
+                    () -> CompletableFuture.completedFuture(hasItsOwnLock ? stock.reserveLater(this::write) : write());
+            mayCommit.complete(null);
+
+            pendingCall().cancel(true);
+
+            await().until(outcome::isDone);
+            if (hasItsOwnLock) {
+                assertThat(outcome).isCompletedWithValue(TransactionSynchronization.STATUS_COMMITTED);
+                assertThat(output).doesNotContain("is rolled back");
+            } else {
+                assertRollbackFreesTheLock();
+                assertThat(output).containsPattern("WARN.*Orders.place.* is rolled back.* a locked method of its own");
+            }
+        });
+    }
+
     @Test
     void workThatCompletesDespiteACancellationKeepsItsMinHoldTime() {
         inApplication(() -> {
