@@ -50,8 +50,8 @@ record FutureWork(
     }
 
     /**
-     * Cancels the work after a loss. There is no lock left to keep for a fallback, so the advice's future is cancelled
-     * too. That may not stop the fallback, so the scope stays open to roll its transactions back.
+     * Cancels the work after a loss. Waiting would not protect a fallback, so the advice's future is cancelled too.
+     * That may not stop the fallback, so the scope stays open to roll its transactions back.
      */
     void interrupt() {
         if (isAdviceRunning()) {

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -350,6 +351,11 @@ class CancelledFallbackTests {
             return work.get();
         }
 
+        @DistributedLock("audit")
+        public String audit(Supplier<String> work) {
+            return work.get();
+        }
+
         @DistributedLock(name = "orders", waitTime = "1m")
         public String reserveLater(Supplier<String> work) {
             return work.get();
@@ -395,26 +401,44 @@ class CancelledFallbackTests {
 
     /** The exception of the commit goes to a future that nobody reads. */
     @ParameterizedTest
+    @CsvSource({"false, false", "true, false", "true, true"})
+    @ExtendWith(OutputCaptureExtension.class)
+    @ResourceLock(Resources.GLOBAL)
+    void refusedWriteIsLogged(boolean byLoss, boolean hasItsOwnLock, CapturedOutput output) {
+        inApplication(() -> {
+            abortWithFallback(byLoss, hasItsOwnLock ? () -> stock.audit(this::write) : this::write);
+
+            assertRollbackFreesTheLock();
+            assertThat(output).containsPattern("WARN.*Orders.place.* is rolled back.* blocking locked method");
+        });
+    }
+
+    @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @ExtendWith(OutputCaptureExtension.class)
     @ResourceLock(Resources.GLOBAL)
-    void writeThatACancellationRollsBackIsLogged(boolean hasItsOwnLock, CapturedOutput output) {
+    void cancellationThatDropsNoWriteIsNotLogged(boolean isReadOnly, CapturedOutput output) {
         inApplication(() -> {
-            advice.fallback =
-                    () -> CompletableFuture.completedFuture(hasItsOwnLock ? stock.reserveLater(this::write) : write());
-            mayCommit.complete(null);
+            transactions.setReadOnly(isReadOnly);
 
-            pendingCall().cancel(true);
+            abortWithFallback(false, isReadOnly ? this::write : () -> stock.reserveLater(this::write));
 
-            await().until(outcome::isDone);
-            if (hasItsOwnLock) {
-                assertThat(outcome).isCompletedWithValue(TransactionSynchronization.STATUS_COMMITTED);
-                assertThat(output).doesNotContain("is rolled back");
-            } else {
-                assertRollbackFreesTheLock();
-                assertThat(output).containsPattern("WARN.*Orders.place.* is rolled back.* a locked method of its own");
-            }
+            assertThat(outcome)
+                    .succeedsWithin(Duration.ofMinutes(1))
+                    .isEqualTo(
+                            isReadOnly
+                                    ? TransactionSynchronization.STATUS_ROLLED_BACK
+                                    : TransactionSynchronization.STATUS_COMMITTED);
+            assertThat(output).doesNotContain("is rolled back");
         });
+    }
+
+    private void abortWithFallback(boolean byLoss, Supplier<String> fallback) {
+        advice.fallback = () -> CompletableFuture.completedFuture(fallback.get());
+        mayCommit.complete(null);
+        CompletableFuture<String> call = orders.placeUntilLost(CompletableFuture::new);
+        awaitReturnOfTheMethod(call);
+        abort(call, byLoss);
     }
 
     @Test
