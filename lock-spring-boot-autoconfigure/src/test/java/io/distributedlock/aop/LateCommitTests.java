@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -30,6 +31,9 @@ import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.core.task.support.ContextPropagatingTaskDecorator;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -51,13 +55,24 @@ class LateCommitTests {
         }
 
         @DistributedLock(name = "orders", onLoss = OnLoss.INTERRUPT)
-        public CompletableFuture<String> future(Callable<CompletableFuture<String>> work) throws Exception {
-            return work.call();
+        public CompletableFuture<String> future(Supplier<CompletableFuture<String>> work) {
+            return work.get();
         }
 
         @DistributedLock(name = "orders", onLoss = OnLoss.INTERRUPT)
         public String blocking(Callable<String> work) throws Exception {
             return work.call();
+        }
+
+        @Transactional
+        @DistributedLock("orders")
+        public void place(Runnable afterCommit) {
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCommit() {
+                    afterCommit.run();
+                }
+            });
         }
 
         @DistributedLock("orders")
@@ -74,13 +89,13 @@ class LateCommitTests {
     static class Audit {
 
         @DistributedLock("audit")
-        public String blocking(Callable<String> work) throws Exception {
-            return work.call();
+        public String blocking(Supplier<String> work) {
+            return work.get();
         }
 
         @DistributedLock("audit")
-        public CompletableFuture<String> future(Callable<String> work) throws Exception {
-            return CompletableFuture.completedFuture(work.call());
+        public CompletableFuture<String> future(Supplier<String> work) {
+            return CompletableFuture.completedFuture(work.get());
         }
     }
 
@@ -147,13 +162,11 @@ class LateCommitTests {
         return Mono.fromCallable(work).subscribeOn(Schedulers.fromExecutor(propagating()));
     }
 
-    private CompletableFuture<?> start(Kind kind, Callable<String> work) {
+    private CompletableFuture<?> start(Kind kind, Supplier<String> work) {
         Mono<?> call = switch (kind) {
-            case MONO -> orders.mono(elsewhere(work));
-            case FLUX -> orders.flux(elsewhere(work)).collectList();
-            case FUTURE ->
-                Mono.fromCallable(() -> orders.future(elsewhere(work)::toFuture))
-                        .flatMap(Mono::fromFuture);
+            case MONO -> orders.mono(elsewhere(work::get));
+            case FLUX -> orders.flux(elsewhere(work::get)).collectList();
+            case FUTURE -> Mono.fromFuture(orders.future(elsewhere(work::get)::toFuture));
             case BLOCKING ->
                 elsewhere(() -> orders.blocking(() -> audit.future(work).get()));
         };
@@ -237,13 +250,46 @@ class LateCommitTests {
     @Test
     void transactionCommitsIfItsCallIgnoresTheLoss() {
         inApplication(() -> {
-            var unused = orders.ignoring(untilTimeout(this::write)).toFuture();
+            var unused = orders.ignoring(untilTimeout(() -> audit.blocking(this::write)))
+                    .toFuture();
 
             loseInTheTransaction();
             timeout.completeExceptionally(new TimeoutException());
             commitAfterTheRelease();
 
             assertThat(jdbc.queryForList("select * from orders")).hasSize(1);
+        });
+    }
+
+    /** The caller has no reason to retry, so the write would be dropped. */
+    @Test
+    void transactionCommitsIfItsCallSucceedsDespiteTheLoss() {
+        inApplication(() -> {
+            orders.place(() -> {
+                var unused = audit.future(this::write);
+                loseInTheTransaction();
+            });
+            commitAfterTheRelease();
+
+            assertThat(jdbc.queryForList("select * from orders")).hasSize(1);
+        });
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    @ResourceLock(Resources.GLOBAL)
+    void lossOfANestedMethodIsNotBlamedOnAnEarlierCancellation(CapturedOutput output) {
+        inApplication(() -> {
+            CompletableFuture<?> call = start(Kind.MONO, () -> audit.blocking(this::write));
+            await().until(lease::isDone);
+            call.cancel(true);
+            await().until(() -> Locking.isFree("orders", locks));
+
+            Locking.lose("audit", locks);
+            commitAfterTheRelease();
+
+            assertRolledBack();
+            assertThat(output).doesNotContain("was cancelled");
         });
     }
 
