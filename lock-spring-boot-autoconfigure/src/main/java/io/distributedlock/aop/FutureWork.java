@@ -66,7 +66,7 @@ record FutureWork(
 
     private boolean isAdviceRunning() {
         return !end.isDone()
-                && running.handOver().isOfAdvice(returned, running.invocation().call());
+                && running.methodCheck().isOfAdvice(returned, running.invocation().call());
     }
 
     /** The advice reacts on this thread, as part of the call. */

@@ -15,12 +15,18 @@ import org.slf4j.LoggerFactory;
 import org.springframework.aop.ProxyMethodInvocation;
 
 /**
- * Runs directly around a method, and warns if its locks were released before it ended. That happens if advice inside
- * the lock hands the method to another thread and does not wait for it, like a home-made {@code @Async}.
+ * The check that runs directly around a locked method, inside all other advice, for each attempt of one call. It
+ *
+ * <ul>
+ *   <li>refuses to start the method if the call has given up its locks, or if an asynchronous call has lost one;
+ *   <li>collects the futures that the method returns, to tell them from those of advice;
+ *   <li>warns if the locks were released before the method ended. That happens if advice inside the lock hands the
+ *       method to another thread and does not wait for it, like a home-made {@code @Async}.
+ * </ul>
  */
-final class HandOverWarning implements MethodInterceptor {
+final class MethodCheck implements MethodInterceptor {
 
-    static final String FIX =
+    static final String HAND_OVER_FIX =
             "Order the advice that changes the thread outside the lock, as with @Order(1000) on an aspect";
 
     private static final Logger log = LoggerFactory.getLogger(LockInterceptor.class);
@@ -31,7 +37,7 @@ final class HandOverWarning implements MethodInterceptor {
     private final Leases leases;
     private final MethodFutures futures;
 
-    HandOverWarning(LockedMethod locked, Leases leases, MethodFutures futures) {
+    MethodCheck(LockedMethod locked, Leases leases, MethodFutures futures) {
         this.locked = locked;
         this.leases = leases;
         this.futures = futures;
@@ -42,23 +48,23 @@ final class HandOverWarning implements MethodInterceptor {
      *
      * @param check {@code null} for an attempt that runs without its locks on purpose
      */
-    static void attach(MethodInvocation call, @Nullable HandOverWarning check) {
+    static void attach(MethodInvocation call, @Nullable MethodCheck check) {
         if (call instanceof ProxyMethodInvocation proxied) {
             proxied.setUserAttribute(LockInterceptor.METHOD_CHECK, check);
         }
     }
 
     /** Warns once for each method. */
-    static void report(LockedMethod locked) {
+    static void reportHandOver(LockedMethod locked) {
         if (REPORTED.add(locked)) {
-            log.warn("{} was handed to another thread, where its lock does not protect it. {}", locked, FIX);
+            log.warn("{} was handed to another thread, where its lock does not protect it. {}", locked, HAND_OVER_FIX);
         }
     }
 
     /** Called when the future of the inner advice completes, which can be before that of the method. */
     void checkFuture() {
         if (!futures.areDone()) {
-            report(locked);
+            reportHandOver(locked);
         }
     }
 
@@ -90,7 +96,7 @@ final class HandOverWarning implements MethodInterceptor {
         // With context propagation, the scope also reaches threads for which the call does not wait.
         Runnable check = () -> {
             if ((own == null || own.hasEnded()) && leases.all().stream().anyMatch(Leases::isClosed)) {
-                report(locked);
+                reportHandOver(locked);
             }
         };
         check.run(); // the method may never end
