@@ -8,7 +8,6 @@ import jakarta.servlet.ServletRequestEvent;
 import jakarta.servlet.ServletRequestListener;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.Objects;
 import org.apache.catalina.Context;
 import org.apache.catalina.Globals;
 import org.apache.catalina.WebResourceRoot;
@@ -17,8 +16,11 @@ import org.springframework.core.Ordered;
 import org.springframework.util.ClassUtils;
 
 /**
- * Detaches a servlet container's thread from the leases that earlier requests have left open (ADR 0045). This must not
- * be a {@code ServletContextInitializer}: its order would also move the application's initializers before its filters.
+ * Detaches a servlet container's thread from the leases that earlier requests have left open (ADR 0045). It runs in
+ * every servlet application, so it does nothing in a container where it cannot work.
+ *
+ * <p>This must not be a {@code ServletContextInitializer}: its order would also move the application's initializers
+ * before its filters.
  */
 final class RequestBoundary implements ServletRequestListener, ServletContextListener, Ordered {
 
@@ -28,6 +30,9 @@ final class RequestBoundary implements ServletRequestListener, ServletContextLis
     /** Tomcat does not notify listeners when an asynchronous request leaves its thread. */
     private final ThreadLocal<Boolean> hasEnded = ThreadLocal.withInitial(() -> true);
 
+    /** Whether the container has only some of Tomcat's classes, as Payara does. */
+    private volatile boolean isUnsupported;
+
     @Override
     public int getOrder() {
         return HIGHEST_PRECEDENCE;
@@ -35,8 +40,8 @@ final class RequestBoundary implements ServletRequestListener, ServletContextLis
 
     @Override
     public void requestInitialized(ServletRequestEvent event) {
-        String request = event.getServletRequest().getRequestId();
-        if (!Objects.equals(request, lastRequest.get())) {
+        String request = isUnsupported ? null : idOf(event);
+        if (request != null && !request.equals(lastRequest.get())) {
             lastRequest.set(request);
             if (!hasEnded.get()) {
                 ThreadLeases.ofThread().ifPresent(ThreadLeases::markLeftOpen);
@@ -44,6 +49,15 @@ final class RequestBoundary implements ServletRequestListener, ServletContextLis
             ThreadLeases.ofThread().ifPresent(ThreadLeases::detachLeftOpen);
         }
         hasEnded.set(false);
+    }
+
+    /** Spring Boot 3 also supports Servlet 5, whose requests have no ID. */
+    private static @Nullable String idOf(ServletRequestEvent event) {
+        try {
+            return event.getServletRequest().getRequestId();
+        } catch (RuntimeException | LinkageError unsupported) {
+            return null;
+        }
     }
 
     /** Only marks the leases: an error page may follow, and a valve or handler has yet to unlock its own. */
@@ -56,7 +70,11 @@ final class RequestBoundary implements ServletRequestListener, ServletContextLis
     @Override
     public void contextInitialized(ServletContextEvent event) {
         if (ClassUtils.isPresent("org.apache.catalina.Context", RequestBoundary.class.getClassLoader())) {
-            Tomcat.moveToTheFront(this, event.getServletContext());
+            try {
+                Tomcat.moveToTheFront(this, event.getServletContext());
+            } catch (RuntimeException | LinkageError notTomcat) {
+                isUnsupported = true;
+            }
         }
     }
 
