@@ -1,5 +1,6 @@
 package io.distributedlock.actuate;
 
+import io.distributedlock.LockBackendException;
 import io.distributedlock.engine.LockEngine;
 import io.distributedlock.fencing.Fence;
 import io.distributedlock.fencing.FencingToken;
@@ -56,6 +57,17 @@ public final class ForcedRelease {
                     warnings);
         }
         return token;
+    }
+
+    /** Most stores show no holder during a {@code minHoldTime}. Its work has ended, so there is nobody to fence off. */
+    static void endMinHoldTime(LockEngine engine, String name, Consumer<String> warnings) {
+        try {
+            engine.forceRelease(name);
+        } catch (UnsupportedOperationException cannotForce) {
+            // The lock may be meant for the store of another manager.
+        } catch (LockBackendException e) {
+            warnings.accept(e.getMessage() + ". It has no holder there, but a minHoldTime may keep it taken");
+        }
     }
 
     /** Never throws, because the lock has already been released. */
