@@ -63,8 +63,9 @@ final class ConcurrentReentry {
         if (lease.wasReentered() && !lease.request().isReadLock() && warnedPlaces.add(lease)) {
             log.warn(
                     "Lock '{}' may not have excluded concurrent work: the thread {} acquired and re-entered it, and"
-                            + " the thread {} closed its lease at {}. Unless the reentry was a nested call, it let"
-                            + " another task or coroutine in. Use acquireAsync for a lease that changes threads{}",
+                            + " the thread {} closed its lease at {}. If the reentry was a nested call, the code is"
+                            + " correct and needs no change. Otherwise it let another task or coroutine in: use"
+                            + " acquireAsync, whose lease no call can re-enter, not even a nested one{}",
                     lease.name(),
                     owner.getName(),
                     Thread.currentThread().getName(),

@@ -111,7 +111,8 @@ final class DeferredReleases {
                     "Lock '{}' stayed held for {} after unlock() or close(){}, because the transaction at {} went on."
                             + " If the lock protects that transaction's writes, shorten the transaction."
                             + " If not, use acquire, and call release() on the Lease. For a Lock, also of a LockRegistry,"
-                            + " get that Lease with LockManager.current(name) right after locking{}",
+                            + " get that Lease with LockManager.current(name) right after locking,"
+                            + " and replace unlock() with its release(){}",
                     lease.name(),
                     Durations.approximately(Duration.ofNanos(nanos)),
                     isWanted ? " while another call wanted it" : "",

@@ -38,10 +38,11 @@ final class LockExceptions {
 
     static String heldBy(@Nullable LockInfo lock) {
         if (lock == null) {
-            return "held by another caller";
+            return "held by another caller, or kept for a minHoldTime";
         }
         if (lock.holders().isEmpty()) {
-            return "no holder at the moment" + (lock.waiters().isEmpty() ? "" : ", but other waiters came first");
+            return "no holder at the moment, but it may be kept for a minHoldTime"
+                    + (lock.waiters().isEmpty() ? "" : ", or other waiters came first");
         }
         return heldBy(lock.holders().get(0));
     }

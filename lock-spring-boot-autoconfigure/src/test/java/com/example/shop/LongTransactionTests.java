@@ -137,7 +137,11 @@ class LongTransactionTests {
         assertThat(run(() -> List.of(1, 2, 3).forEach(again -> transaction(code))))
                 .singleElement()
                 .asString()
-                .contains("Lock 'credits' stayed held for 1", "another call wanted it", "release()", "LockRegistry")
+                .contains(
+                        "Lock 'credits' stayed held for 1",
+                        "another call wanted it",
+                        "replace unlock()",
+                        "LockRegistry")
                 .contains("the transaction at " + getClass().getName() + ".transaction(")
                 .contains("acquired at " + getClass().getName());
     }

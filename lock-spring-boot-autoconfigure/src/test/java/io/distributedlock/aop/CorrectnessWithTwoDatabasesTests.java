@@ -10,8 +10,10 @@ import io.distributedlock.LockManager;
 import io.distributedlock.LockRequest;
 import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
+import io.distributedlock.annotation.Fencing;
 import io.distributedlock.annotation.Guarantee;
 import io.distributedlock.autoconfigure.FencingJdbcAutoConfiguration;
+import io.distributedlock.fencing.jdbc.JdbcFence;
 import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
@@ -27,8 +29,10 @@ import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfigu
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Primary;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.Transactional;
@@ -52,6 +56,12 @@ class CorrectnessWithTwoDatabasesTests {
         @DistributedLock(name = "stock", guarantee = Guarantee.CORRECTNESS)
         public void takeFromTheArchive() {
             throw new AssertionError("was run");
+        }
+
+        @Transactional("archiveTransactions")
+        @DistributedLock(name = "stock", guarantee = Guarantee.CORRECTNESS, fencing = Fencing.MANUAL)
+        public void takeFromTheArchiveManually(Runnable work) {
+            work.run();
         }
 
         @Transactional("shopTransactions")
@@ -128,7 +138,36 @@ class CorrectnessWithTwoDatabasesTests {
                     .isThrownBy(stock::takeFromTheArchive)
                     .withMessageContaining("the method was not run")
                     .withMessageContaining("no transaction of the fence's DataSource is active")
-                    .withMessageContaining("Use the transaction manager of that DataSource");
+                    .withMessageContainingAll("name its transaction manager", "fencing = MANUAL", "JdbcFence");
+        });
+    }
+
+    /** What the message advises for a method that writes to the other database. */
+    @Test
+    void manualFenceOfTheOtherDatabaseCommitsOnlyUnderTheLock() {
+        application("shopTransactions").run(context -> {
+            DataSource archive = context.getBean("archive", DataSource.class);
+            new ResourceDatabasePopulator(new ClassPathResource("io/distributedlock/fencing/jdbc/schema-h2.sql"))
+                    .execute(archive);
+            JdbcTemplate jdbc = new JdbcTemplate(archive);
+            jdbc.execute("create table sold (id bigint)");
+            JdbcFence fence = JdbcFence.builder(archive).build();
+            LockManager locks = context.getBean(LockManager.class);
+            Stock stock = context.getBean(Stock.class);
+            Runnable sell = () -> {
+                fence.enter("stock", locks.current("stock").orElseThrow());
+                jdbc.update("insert into sold values (1)");
+            };
+
+            stock.takeFromTheArchiveManually(sell);
+            assertThatExceptionOfType(LockLostException.class)
+                    .isThrownBy(() -> stock.takeFromTheArchiveManually(() -> {
+                        sell.run();
+                        Locking.lose("stock", locks);
+                    }));
+
+            assertThat(jdbc.queryForObject("select count(*) from sold", Long.class))
+                    .isOne();
         });
     }
 

@@ -13,6 +13,7 @@ import io.distributedlock.annotation.ScheduledLock;
 import io.distributedlock.autoconfigure.InMemoryLockAutoConfiguration;
 import io.distributedlock.autoconfigure.LockAutoConfiguration;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.locks.Lock;
 import org.junit.jupiter.api.AfterEach;
@@ -176,6 +177,16 @@ class RedissonIdiomTests {
                     .isInstanceOf(LockLostException.class);
         } finally {
             assertThatThrownBy(lock::unlock).isInstanceOf(IllegalMonitorStateException.class);
+        }
+    }
+
+    @Test
+    void refusalNamesTheMinHoldTime() {
+        LockRequest request = LockRequest.of(name).minHoldTime(Duration.ofMinutes(10));
+        locks.acquire(request).close();
+
+        for (Duration wait : List.of(Duration.ZERO, Duration.ofMillis(200))) {
+            assertThatThrownBy(() -> locks.acquire(request.waitTime(wait))).hasMessageContaining("minHoldTime");
         }
     }
 

@@ -206,8 +206,8 @@ public final class RedissonSettings {
     }
 
     /**
-     * Warns if a {@code NameMapper} separates Redisson's keys from those of other environments, because it does not
-     * apply to the locks.
+     * Warns if a {@code NameMapper} separates Redisson's keys from those of other environments or tenants, because
+     * it does not apply to the locks.
      *
      * @param namespace the namespace that the locks have by default
      */
@@ -216,9 +216,12 @@ public final class RedissonSettings {
         if (custom("NameMapper") != null) {
             log.warn(
                     "The Redisson client '{}' has a NameMapper, which does not apply to the locks:"
-                            + " all environments on this Redis share those of the namespace '{}'."
-                            + " To separate them, give each its own lock.namespace while no instance is running,"
-                            + " because that renames the locks. To keep sharing them, add lock.namespace={}",
+                            + " all environments and tenants on this Redis share those of the namespace '{}'."
+                            + " To separate tenants, put the tenant into each lock name, as in"
+                            + " \"import:#{@tenants.current()}\"; lock.namespace does not separate them."
+                            + " To separate environments, give each its own lock.namespace."
+                            + " Both rename the locks, so stop all instances first."
+                            + " To keep the namespace and end this warning, add lock.namespace={}",
                     bean,
                     namespace,
                     namespace);
