@@ -28,6 +28,9 @@ public abstract class EngineWiring {
 
         /** Called right before its commit or rollback. */
         void transactionEnds();
+
+        /** Whether the application has acquired this lease on a thread, and has yet to close or unlock it. */
+        boolean awaitsClose();
     }
 
     /** Called once, when the engine's class is initialized. */
