@@ -33,20 +33,17 @@ record FutureWork(
     }
 
     /**
-     * If advice has returned a future of its own, cancels only that of the method, if there is one. The advice may run
-     * a fallback, which must be part of the call, and the locks are held until it has ended.
+     * Reacts to the caller's cancellation. If advice has returned a future of its own, the work finishes under the
+     * locks: without this library, the cancellation would not reach the method's future and skip its later stages.
      */
     void cancel(Executor threads) {
-        if (!isAdviceRunning()) {
-            cancelEverything();
-            return;
+        if (isAdviceRunning()) {
+            end.handle((value, failure) -> true)
+                    .completeOnTimeout(false, ADVICE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                    .thenAcceptAsync(this::giveUpUnless, threads);
+        } else {
+            Futures.cancel(returned);
         }
-        var unused = running.scope().cancel(); // the end of the work waits for the commits
-        // On the cancelling thread, a fallback would join that thread's transaction.
-        threads.execute(this::cancelMethod);
-        end.handle((value, failure) -> true)
-                .completeOnTimeout(false, ADVICE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .thenAcceptAsync(this::cancelAdviceUnless, threads);
     }
 
     /**
@@ -56,41 +53,33 @@ record FutureWork(
     void interrupt() {
         if (isAdviceRunning()) {
             var unused = running.scope().cancel(); // the advice may turn the cancellation into another outcome
-            cancelMethod();
+            try (AsyncCall.Scope onThread = call.enter()) { // it reacts on this thread, as part of the call
+                running.futures().cancel();
+            }
         }
         if (isAdviceRunning()) { // most advice ends with the method
             running.scope().delayEnd(ADVICE_TIMEOUT_SECONDS);
         }
-        cancelEverything();
-    }
-
-    private boolean isAdviceRunning() {
-        return !end.isDone()
-                && running.methodCheck().isOfAdvice(returned, running.invocation().call());
-    }
-
-    /** The advice reacts on this thread, as part of the call. */
-    private void cancelMethod() {
-        try (AsyncCall.Scope onThread = call.enter()) {
-            running.futures().cancel();
-        }
-    }
-
-    private void cancelEverything() {
         running.futures().cancel();
         Futures.cancel(returned);
     }
 
-    private void cancelAdviceUnless(boolean hasEnded) {
+    private boolean isAdviceRunning() {
+        return !end.isDone()
+                && running.methodCheck()
+                        .isOfAdvice(returned, running.invocation().call());
+    }
+
+    private void giveUpUnless(boolean hasEnded) {
         if (!hasEnded) {
             log.warn(
-                    "{} was cancelled {}s ago, and advice inside its lock has not completed its future. Trying to"
-                            + " cancel that future and release the lock, although a fallback may still be running."
-                            + " Give the fallback a shorter timeout, or make the aspect fail its future"
-                            + " when it gets a CancellationException",
+                    "{} was cancelled {}s ago, and its work has not ended. Its lock is released now, although the"
+                            + " method's future or a fallback may still be running. Give that work a shorter timeout",
                     running.invocation().locked(),
                     ADVICE_TIMEOUT_SECONDS);
+            running.futures().refuseAttempts();
             Futures.cancel(returned);
+            end.cancel(true); // a minimal stage cannot be cancelled
         }
     }
 }

@@ -78,14 +78,14 @@ final class InnerAdviceCheck {
         }
     }
 
-    /** Spring's cache does that to await the end of a {@code Flux}, and to load a value with {@code sync = true}. */
+    /** Spring's cache does that to await the end of a {@code Flux}, and to load a {@code Mono} with {@code sync = true}. */
     private static boolean subscribesItself(@Nullable CacheOperationSource source, LockedMethod locked, Class<?> type) {
         Collection<CacheOperation> operations =
                 source == null ? null : source.getCacheOperations(locked.method(), type);
         return operations != null
                 && operations.stream().anyMatch(operation -> switch (locked.completion()) {
                     case FLUX -> !(operation instanceof CacheEvictOperation evict && evict.isBeforeInvocation());
-                    case MONO, FUTURE -> operation instanceof CacheableOperation cacheable && cacheable.isSync();
+                    case MONO -> operation instanceof CacheableOperation cacheable && cacheable.isSync();
                     default -> false;
                 });
     }

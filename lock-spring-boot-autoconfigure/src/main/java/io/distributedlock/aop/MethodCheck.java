@@ -86,7 +86,7 @@ final class MethodCheck implements MethodInterceptor {
         if (own != null && !own.leases().equals(leases)) {
             return call.proceed(); // concurrent attempts of one call share its attributes, and this check is another's
         }
-        if (futures.isCancelled()) {
+        if (futures.refusesAttempts()) {
             return CompletableFuture.failedFuture(
                     new CancellationException()); // advice retries a call that was given up
         }

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 final class MethodFutures {
 
     private final Queue<CompletionStage<?>> futures = new ConcurrentLinkedQueue<>();
-    private volatile boolean isCancelled;
+    private volatile boolean refusesAttempts;
 
     void add(CompletionStage<?> future) {
         futures.removeIf(MethodFutures::isDone); // advice that loops must not accumulate their results
         futures.add(future);
-        if (isCancelled) {
+        if (refusesAttempts) {
             Futures.cancel(future);
         }
     }
@@ -37,14 +37,19 @@ final class MethodFutures {
         return futures.stream().anyMatch(future -> future != returned);
     }
 
-    /** Also cancels those that are added later. */
-    void cancel() {
-        isCancelled = true;
-        futures.forEach(Futures::cancel);
+    /** Keeps advice from starting the method again. The future of an attempt that has just begun is cancelled. */
+    void refuseAttempts() {
+        refusesAttempts = true;
     }
 
-    boolean isCancelled() {
-        return isCancelled;
+    boolean refusesAttempts() {
+        return refusesAttempts;
+    }
+
+    /** Stops the work after a loss. */
+    void cancel() {
+        refuseAttempts();
+        futures.forEach(Futures::cancel);
     }
 
     /** A stage that cannot tell counts as done. */

@@ -3,7 +3,6 @@ package io.distributedlock.alone;
 import static io.distributedlock.alone.Difference.NONE;
 import static io.distributedlock.alone.Ending.AFTER_COMMIT_FAILS;
 import static io.distributedlock.alone.Ending.BEFORE_COMMIT_FAILS;
-import static io.distributedlock.alone.Ending.CANCEL;
 import static io.distributedlock.alone.Ending.NULL;
 import static io.distributedlock.alone.Ending.SELF_INTERRUPT;
 import static io.distributedlock.alone.Ending.THROWN;
@@ -26,7 +25,6 @@ enum Accepted {
     FUTURE_IS_NOT_RETRIED("`@Retryable` does not retry a future"),
     UNWRAPPED("Handlers get no `CompletionException`"),
     TIMEOUT_ENDS_ONLY_THE_WAIT("A timeout ends only the caller's wait"),
-    CANCEL_PASSES_THE_CACHE("A cancellation reaches a cached method"),
     CALLED_FOR_EACH_SUBSCRIPTION("The method is called for each subscription"),
     NULL_IS_EMPTY("`null` is an empty stream"),
     MIN_HOLD_TIME("A job is skipped during its `minHoldTime`"),
@@ -63,11 +61,6 @@ enum Accepted {
                         && d.isIn("result")
                         && d.with().equals(d.without().replace("CompletionException<", ""));
             case TIMEOUT_ENDS_ONLY_THE_WAIT -> d.kind() == Kind.FUTURE && d.is("workHasTimedOut", "true", "false");
-            case CANCEL_PASSES_THE_CACHE ->
-                d.kind() == Kind.FUTURE
-                        && declared == Declared.CACHE
-                        && d.endsWith(CANCEL)
-                        && d.is("workIsCancelled", "false", "true");
             case CALLED_FOR_EACH_SUBSCRIPTION ->
                 d.kind().isStream()
                         && (d.is("calledBeforeSubscription", "true", "false")

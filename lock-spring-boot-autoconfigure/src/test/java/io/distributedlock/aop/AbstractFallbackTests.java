@@ -33,6 +33,7 @@ abstract class AbstractFallbackTests {
 
         final CompletableFuture<Void> isCancelled = new CompletableFuture<>();
         volatile boolean isOpen;
+        volatile boolean isMinimal;
         volatile boolean retries;
         volatile Supplier<CompletableFuture<String>> fallback = () -> CompletableFuture.completedFuture("later");
 
@@ -52,7 +53,7 @@ abstract class AbstractFallbackTests {
                     isCancelled.complete(null);
                 }
             });
-            return own;
+            return isMinimal ? own.minimalCompletionStage() : own;
         }
     }
 
@@ -139,12 +140,9 @@ abstract class AbstractFallbackTests {
         await().until(() -> call.getNumberOfDependents() > 1);
     }
 
-    void abort(CompletableFuture<String> call, boolean byLoss) {
-        if (byLoss) {
-            Locking.lose("orders", locks);
-        } else {
-            call.cancel(true);
-        }
+    static void assertStaysHeld(LockManager locks) {
+        await().during(Duration.ofMillis(200))
+                .untilAsserted(() -> assertThat(locks.held()).hasSize(1));
     }
 
     void assertRollbackFreesTheLock() {

@@ -114,7 +114,7 @@ class CachedStreamTests {
                 .allMatch(line -> line.contains("@EnableCaching(order = 0). With method security, use order = 1000"))
                 .allMatch(line -> line.contains("to a calling bean"))
                 .map(line -> line.replaceAll(".*Prices\\.(\\w+).*", "$1"))
-                .containsExactlyInAnyOrder("all", "refresh", "once", "evict", "future");
+                .containsExactlyInAnyOrder("all", "refresh", "once", "evict");
     }
 
     @EnableMethodSecurity

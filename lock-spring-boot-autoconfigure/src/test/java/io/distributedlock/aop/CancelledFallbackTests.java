@@ -3,11 +3,10 @@ package io.distributedlock.aop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.distributedlock.Lease;
 import io.distributedlock.Locking;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,217 +14,130 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.transaction.support.TransactionSynchronization;
 
-/** Advice inside the lock reacts to a cancellation with a fallback. Nothing may commit after the release. */
+/** The caller cancels a call whose advice has a fallback. The work finishes and commits under the lock. */
 class CancelledFallbackTests extends AbstractFallbackTests {
 
-    private CompletableFuture<String> pendingCall() {
-        CompletableFuture<String> call = orders.place(CompletableFuture::new);
+    private final AtomicInteger fallbacks = new AtomicInteger();
+
+    private void cancelCallOf(Supplier<CompletableFuture<String>> work) {
+        CompletableFuture<String> call = orders.place(work);
         awaitReturnOfTheMethod(call);
-        return call;
+        call.cancel(true);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void methodsTransactionRollsBackAlthoughTheFallbackSucceeds(boolean byLoss) {
-        CompletableFuture<Lease> lease = new CompletableFuture<>();
-        inApplication(() -> {
-            Supplier<CompletableFuture<String>> work = () -> {
-                lease.complete(locks.currentAll().get(0));
-                return writeOnAnotherThread();
-            };
-            CompletableFuture<String> call = byLoss ? orders.placeUntilLost(work) : orders.place(work);
-            awaitReturnOfTheMethod(call);
-            await().until(hasBegun::isDone);
-
-            abort(call, byLoss);
-
-            await().until(() -> Leases.isClosed(lease.join()));
-            assertRollbackFreesTheLock();
-        });
+    private void assertCommitsUnderTheLock() {
+        await().until(hasBegun::isDone);
+        assertStaysHeld(locks);
+        mayCommit.complete(null);
+        assertThat(outcome)
+                .succeedsWithin(Duration.ofMinutes(1))
+                .isEqualTo(TransactionSynchronization.STATUS_COMMITTED);
+        await().until(() -> locks.held().isEmpty());
+        assertThat(Locking.isFree("orders", locks))
+                .as("free despite its minHoldTime")
+                .isFalse();
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void fallbackRunsUnderTheLockAndRollsBack(boolean retries) {
+    private CompletableFuture<String> countFallback() {
+        return CompletableFuture.completedFuture("later " + fallbacks.incrementAndGet());
+    }
+
+    @Test
+    void methodCommitsAndNoFallbackStarts() {
         inApplication(() -> {
-            advice.retries = retries;
-            advice.fallback = this::writeOnAnotherThread;
+            advice.fallback = this::countFallback;
 
-            pendingCall().cancel(true);
+            cancelCallOf(this::writeOnAnotherThread);
 
-            await().until(hasBegun::isDone);
-            assertThat(locks.held()).hasSize(1);
-            assertRollbackFreesTheLock();
+            assertCommitsUnderTheLock();
+            assertThat(fallbacks).hasValue(0);
         });
     }
 
     @Test
-    void fallbackThatIsAlreadyRunningKeepsTheLock() {
-        CompletableFuture<String> fallback = new CompletableFuture<>();
+    void fallbackOfALaterFailureCommits() {
+        CompletableFuture<String> work = new CompletableFuture<>();
         inApplication(() -> {
-            advice.fallback = () -> fallback;
-            CompletableFuture<String> call =
-                    orders.place(() -> CompletableFuture.failedFuture(new IllegalStateException()));
-            awaitReturnOfTheMethod(call);
+            advice.fallback = this::writeOnAnotherThread;
+            cancelCallOf(() -> work);
 
-            call.cancel(true);
+            work.completeExceptionally(new IllegalStateException());
 
-            assertThat(locks.held()).hasSize(1);
-            fallback.complete("later");
-            await().until(() -> Locking.isFree("orders", locks));
+            assertCommitsUnderTheLock();
         });
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void runningFallbackKeepsTheLockAndRollsBackIfTheMethodHasReturnedNoFuture(boolean isOpen) {
+    void runningFallbackCommitsIfTheMethodHasReturnedNoFuture(boolean isOpen) {
         inApplication(() -> {
             advice.isOpen = isOpen;
             advice.fallback = this::writeOnAnotherThread;
-            CompletableFuture<String> call = orders.place(() -> {
+
+            cancelCallOf(() -> {
                 throw new IllegalStateException();
             });
-            awaitReturnOfTheMethod(call);
-            await().until(hasBegun::isDone);
 
-            call.cancel(true);
-
-            await().during(Duration.ofMillis(200))
-                    .untilAsserted(() -> assertThat(locks.held()).hasSize(1));
-            assertRollbackFreesTheLock();
+            assertCommitsUnderTheLock();
         });
     }
 
     @Test
-    void transactionThatOutlivesTheMethodsFutureRollsBackWhileTheFallbackRuns() {
-        CompletableFuture<String> fallback = new CompletableFuture<>();
-        inApplication(() -> {
-            advice.fallback = () -> fallback;
-            CompletableFuture<String> call = orders.place(() -> {
-                var unused = writeOnAnotherThread();
-                return CompletableFuture.failedFuture(new TimeoutException());
-            });
-            awaitReturnOfTheMethod(call);
-            await().until(hasBegun::isDone);
-
-            call.cancel(true);
-            mayCommit.complete(null);
-
-            await().until(outcome::isDone);
-            fallback.complete("later");
-            assertRollbackFreesTheLock();
-        });
-    }
-
-    /** The manual's advice for a fallback that writes: it belongs to the caller, and calls a locked method. */
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void fallbackOfTheCallerCommitsUnderItsOwnLock(boolean byLoss) {
-        inApplication(() -> {
-            CompletableFuture<String> call = stock.reserve(CompletableFuture::new);
-            awaitReturnOfTheMethod(call);
-            CompletableFuture<String> recovered =
-                    call.exceptionallyAsync(failure -> stock.reserveLater(this::write), new SimpleAsyncTaskExecutor());
-
-            abort(call, byLoss);
-
-            await().until(hasBegun::isDone);
-            assertThat(Locking.isFree("orders", locks)).isFalse();
-            mayCommit.complete(null);
-            assertThat(recovered).succeedsWithin(Duration.ofMinutes(1));
-            assertThat(outcome).isCompletedWithValue(TransactionSynchronization.STATUS_COMMITTED);
-        });
-    }
-
-    /** The exception of the commit goes to a future that nobody reads. */
-    @ParameterizedTest
-    @CsvSource({"false, false", "true, false", "true, true"})
-    @ExtendWith(OutputCaptureExtension.class)
-    @ResourceLock(Resources.GLOBAL)
-    void refusedWriteIsLogged(boolean byLoss, boolean hasItsOwnLock, CapturedOutput output) {
-        inApplication(() -> {
-            abortWithFallback(byLoss, hasItsOwnLock ? () -> stock.audit(this::write) : this::write);
-
-            assertRollbackFreesTheLock();
-            assertThat(output).containsPattern("WARN.*Orders.place.* is rolled back.* blocking locked method");
-        });
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    @ExtendWith(OutputCaptureExtension.class)
-    @ResourceLock(Resources.GLOBAL)
-    void cancellationThatDropsNoWriteIsNotLogged(boolean isReadOnly, CapturedOutput output) {
-        inApplication(() -> {
-            transactions.setReadOnly(isReadOnly);
-
-            abortWithFallback(false, isReadOnly ? this::write : () -> stock.reserveLater(this::write));
-
-            assertThat(outcome)
-                    .succeedsWithin(Duration.ofMinutes(1))
-                    .isEqualTo(
-                            isReadOnly
-                                    ? TransactionSynchronization.STATUS_ROLLED_BACK
-                                    : TransactionSynchronization.STATUS_COMMITTED);
-            assertThat(output).doesNotContain("is rolled back");
-        });
-    }
-
-    private void abortWithFallback(boolean byLoss, Supplier<String> fallback) {
-        advice.fallback = () -> CompletableFuture.completedFuture(fallback.get());
-        mayCommit.complete(null);
-        CompletableFuture<String> call = orders.placeUntilLost(CompletableFuture::new);
-        awaitReturnOfTheMethod(call);
-        abort(call, byLoss);
-    }
-
-    @Test
-    void workThatCompletesDespiteACancellationKeepsItsMinHoldTime() {
+    void workThatCompletesBeforeTheMethodReturnsKeepsItsMinHoldTime() {
         inApplication(() -> {
             CompletableFuture<String> call = orders.place(() -> CompletableFuture.completedFuture(write()));
             await().until(hasBegun::isDone);
 
             call.cancel(true);
-            mayCommit.complete(null);
 
-            await().until(() -> locks.held().isEmpty());
-            assertThat(outcome).isCompletedWithValue(TransactionSynchronization.STATUS_COMMITTED);
-            assertThat(Locking.isFree("orders", locks)).isFalse();
+            assertCommitsUnderTheLock();
         });
     }
 
+    /** Without advice, the cancellation reaches the method's future. The exception of the commit has no reader. */
     @Test
-    void fallbackDoesNotJoinTheTransactionOfTheCallerThatCancels() {
+    @ExtendWith(OutputCaptureExtension.class)
+    @ResourceLock(Resources.GLOBAL)
+    void methodWithoutAdviceRollsBackWithAWarning(CapturedOutput output) {
         inApplication(() -> {
-            advice.fallback = () -> CompletableFuture.completedFuture(write());
-            mayCommit.complete(null);
-            CompletableFuture<String> call = pendingCall();
+            CompletableFuture<String> call = stock.reserve(this::writeOnAnotherThread);
+            awaitReturnOfTheMethod(call);
+            await().until(hasBegun::isDone);
 
-            transactions.executeWithoutResult(status -> call.cancel(true));
+            call.cancel(true);
 
+            await().until(() -> Locking.isFree("orders", locks));
             assertRollbackFreesTheLock();
+            assertThat(output).containsPattern("WARN.*Stock.reserve.* is rolled back.* blocking locked method");
         });
     }
 
+    /** The advice's future is a minimal stage, which ignores a cancellation. */
     @Test
     @Tag("timing")
     @ExtendWith(OutputCaptureExtension.class)
     @ResourceLock(Resources.GLOBAL)
-    void fallbackThatNeverEndsKeepsTheLockForOnlyAMinute(CapturedOutput output) {
+    void lockIsReleasedAfterAMinuteAndTheMethodDoesNotStartAgain(CapturedOutput output) {
+        CompletableFuture<String> work = new CompletableFuture<>();
+        AtomicInteger starts = new AtomicInteger();
         inApplication(() -> {
-            advice.fallback = CompletableFuture::new;
+            advice.isMinimal = true;
+            advice.retries = true;
+            advice.fallback = this::countFallback;
 
-            pendingCall().cancel(true);
+            cancelCallOf(() -> starts.incrementAndGet() == 1 ? work : new CompletableFuture<>());
 
             await().atMost(Duration.ofMinutes(2)).until(() -> Locking.isFree("orders", locks));
-            assertThat(output).contains("was cancelled 60s ago");
+            assertThat(output).containsPattern("WARN.*Orders.place.* was cancelled 60s ago");
+            assertThat(work).isNotDone();
+            work.completeExceptionally(new IllegalStateException());
+            assertThat(fallbacks).hasValue(1);
+            assertThat(starts).hasValue(1);
         });
     }
 }

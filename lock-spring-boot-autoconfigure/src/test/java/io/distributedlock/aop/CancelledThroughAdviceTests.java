@@ -16,7 +16,6 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.aspectj.lang.ProceedingJoinPoint;
 import org.aspectj.lang.annotation.Around;
@@ -24,7 +23,7 @@ import org.aspectj.lang.annotation.Aspect;
 import org.aspectj.lang.annotation.Before;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.aop.config.AopConfigUtils;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.cache.CacheManager;
@@ -37,7 +36,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 
-/** Advice inside the lock returns a future of its own. A cancellation still reaches that of the method. */
+/** Advice inside the lock returns a future of its own. A caller's cancellation stops there, but a loss does not. */
 class CancelledThroughAdviceTests {
 
     @EnableCaching
@@ -57,6 +56,12 @@ class CancelledThroughAdviceTests {
             return work.get();
         }
 
+        @Cacheable(cacheNames = "prices", sync = true)
+        @DistributedLock("prices")
+        public CompletableFuture<String> loadOnce(Supplier<CompletableFuture<String>> work) {
+            return work.get();
+        }
+
         @CacheEvict("prices")
         @DistributedLock(name = "prices", onLoss = OnLoss.INTERRUPT)
         public CompletableFuture<String> update(Supplier<CompletableFuture<String>> work) {
@@ -66,28 +71,37 @@ class CancelledThroughAdviceTests {
 
     private final CompletableFuture<String> work = new CompletableFuture<>();
 
-    private void assertWorkIsCancelled(
-            BiFunction<Prices, Supplier<CompletableFuture<String>>, CompletableFuture<String>> method, boolean byLoss) {
-        Locking.application(Caching.class, Prices.class).run(context -> {
-            LockManager locks = context.getBean(LockManager.class);
-            CompletableFuture<String> call = method.apply(context.getBean(Prices.class), () -> work);
-            await().until(() -> work.getNumberOfDependents() > 0);
-
-            if (byLoss) {
-                Locking.lose("prices", locks);
-            } else {
-                call.cancel(true);
-            }
-
-            await().until(() -> call.isDone() && locks.held().isEmpty());
-            await().untilAsserted(() -> assertThat(work).isCancelled());
-        });
+    interface CachedMethod {
+        CompletableFuture<String> call(Prices prices, Supplier<CompletableFuture<String>> work);
     }
 
+    static List<CachedMethod> cachedMethods() {
+        return List.of(Prices::load, Prices::loadOnce, Prices::update);
+    }
+
+    /** Without the library, both steps of such a payment run. */
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void callerCancels(boolean loads) {
-        assertWorkIsCancelled(loads ? Prices::load : Prices::update, false);
+    @MethodSource("cachedMethods")
+    void laterStagesRunUnderTheLockAfterACancellation(CachedMethod method) {
+        Locking.application(Caching.class, Prices.class).run(context -> {
+            LockManager locks = context.getBean(LockManager.class);
+            Prices prices = context.getBean(Prices.class);
+            CompletableFuture<Boolean> isRecordedUnderTheLock = new CompletableFuture<>();
+            Supplier<CompletableFuture<String>> pay = () -> work.thenApply(charge -> {
+                isRecordedUnderTheLock.complete(!locks.held().isEmpty());
+                return charge;
+            });
+            CompletableFuture<String> call = method.call(prices, pay);
+            AbstractFallbackTests.awaitReturnOfTheMethod(call);
+            await().until(() -> work.getNumberOfDependents() > 0);
+
+            call.cancel(true);
+
+            AbstractFallbackTests.assertStaysHeld(locks);
+            work.complete("charged");
+            assertThat(isRecordedUnderTheLock).isCompletedWithValue(true);
+            await().until(() -> Locking.isFree("prices", locks));
+        });
     }
 
     /** Without an order, it runs inside the lock. */
@@ -112,24 +126,6 @@ class CancelledThroughAdviceTests {
                 return CompletableFuture.failedFuture(e);
             }
         }
-    }
-
-    @Test
-    void retryInsideTheLockDoesNotStartACancelledMethodAgain() {
-        AtomicInteger starts = new AtomicInteger();
-        Locking.application(Retries.class, Prices.class).run(context -> {
-            CompletableFuture<String> call = context.getBean(Prices.class).load(() -> {
-                starts.incrementAndGet();
-                return work;
-            });
-            await().until(() -> work.getNumberOfDependents() > 0);
-
-            call.cancel(true);
-
-            await().until(() -> context.getBean(LockManager.class).held().isEmpty());
-            await().until(context.getBean(Retries.class).hasEnded::isDone);
-            assertThat(starts).hasValue(1);
-        });
     }
 
     @Test
@@ -162,15 +158,13 @@ class CancelledThroughAdviceTests {
         }
     }
 
+    /** Returns the method's own stage. */
     @Aspect
-    static class Timed {
-
-        volatile boolean wraps;
+    static class Logs {
 
         @Around("execution(* *..CancelledThroughAdviceTests.Stages.*(..))")
-        public Object time(ProceedingJoinPoint call) throws Throwable {
-            CompletionStage<?> stage = (CompletionStage<?>) call.proceed();
-            return wraps ? stage.whenComplete((value, failure) -> {}) : stage;
+        public Object log(ProceedingJoinPoint call) throws Throwable {
+            return call.proceed();
         }
     }
 
@@ -185,18 +179,14 @@ class CancelledThroughAdviceTests {
     }
 
     /** Redisson's {@code RFuture} is such a stage. */
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @Test
     @SuppressWarnings("unchecked")
-    void callerCancelsAStageThatIsNoCompletableFuture(boolean wraps) {
+    void callerCancelsAStageThatIsNoCompletableFuture() {
         CompletionStage<String> stage = (CompletionStage<String>) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {CompletionStage.class, Future.class},
                 (proxy, method, arguments) -> method.invoke(work, arguments));
-        Locking.application(Timed.class, Stages.class).run(context -> {
-            context.getBean(Timed.class).wraps = wraps;
-            assertStageIsCancelled(context, stage);
-        });
+        Locking.application(Logs.class, Stages.class).run(context -> assertStageIsCancelled(context, stage));
     }
 
     @Test
@@ -204,7 +194,7 @@ class CancelledThroughAdviceTests {
         BeanFactoryPostProcessor freeze = beans -> beans.getBeanDefinition(AopConfigUtils.AUTO_PROXY_CREATOR_BEAN_NAME)
                 .getPropertyValues()
                 .add("frozen", true);
-        Locking.application(Timed.class, Stages.class)
+        Locking.application(Logs.class, Stages.class)
                 .withBean("freeze", BeanFactoryPostProcessor.class, () -> freeze)
                 .run(context -> assertStageIsCancelled(context, work));
     }
@@ -275,6 +265,15 @@ class CancelledThroughAdviceTests {
 
     @Test
     void lossInterrupts() {
-        assertWorkIsCancelled(Prices::update, true);
+        Locking.application(Caching.class, Prices.class).run(context -> {
+            LockManager locks = context.getBean(LockManager.class);
+            CompletableFuture<String> call = context.getBean(Prices.class).update(() -> work);
+            await().until(() -> work.getNumberOfDependents() > 0);
+
+            Locking.lose("prices", locks);
+
+            await().until(() -> call.isDone() && locks.held().isEmpty());
+            await().untilAsserted(() -> assertThat(work).isCancelled());
+        });
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.distributedlock.Lease;
 import io.distributedlock.LockLostException;
 import io.distributedlock.Locking;
 import java.time.Duration;
@@ -13,8 +14,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.core.task.support.ContextPropagatingTaskDecorator;
 import org.springframework.transaction.support.TransactionSynchronization;
 
@@ -23,7 +31,7 @@ class FallbackAfterLossTests extends AbstractFallbackTests {
 
     enum Trigger {
         LOSS,
-        CANCELLATION,
+        LOSS_AFTER_A_CANCELLATION,
         OPEN_BREAKER
     }
 
@@ -37,9 +45,8 @@ class FallbackAfterLossTests extends AbstractFallbackTests {
         };
         CompletableFuture<String> call = orders.placeUntilLost(CompletableFuture::new);
         awaitReturnOfTheMethod(call);
-        if (trigger == Trigger.CANCELLATION) {
+        if (trigger == Trigger.LOSS_AFTER_A_CANCELLATION) {
             call.cancel(true);
-            await().until(write::isDone);
         }
 
         Locking.lose("orders", locks);
@@ -57,6 +64,66 @@ class FallbackAfterLossTests extends AbstractFallbackTests {
 
             assertThatThrownBy(write::run).isInstanceOf(LockLostException.class);
             assertRollbackFreesTheLock();
+        });
+    }
+
+    @Test
+    void methodsTransactionRollsBackAlthoughTheFallbackSucceeds() {
+        CompletableFuture<Lease> lease = new CompletableFuture<>();
+        inApplication(() -> {
+            awaitReturnOfTheMethod(orders.placeUntilLost(() -> {
+                lease.complete(locks.currentAll().get(0));
+                return writeOnAnotherThread();
+            }));
+            await().until(hasBegun::isDone);
+
+            Locking.lose("orders", locks);
+
+            await().until(() -> Leases.isClosed(lease.join()));
+            assertRollbackFreesTheLock();
+        });
+    }
+
+    /** The exception of the commit goes to a future that nobody reads. */
+    @ParameterizedTest
+    @CsvSource({"false, false", "true, false", "false, true"})
+    @ExtendWith(OutputCaptureExtension.class)
+    @ResourceLock(Resources.GLOBAL)
+    void refusedCommitIsLoggedUnlessItIsReadOnly(boolean hasItsOwnLock, boolean isReadOnly, CapturedOutput output) {
+        inApplication(() -> {
+            transactions.setReadOnly(isReadOnly);
+            advice.fallback =
+                    () -> CompletableFuture.completedFuture(hasItsOwnLock ? stock.audit(this::write) : write());
+            mayCommit.complete(null);
+            awaitReturnOfTheMethod(orders.placeUntilLost(CompletableFuture::new));
+
+            Locking.lose("orders", locks);
+
+            assertRollbackFreesTheLock();
+            if (isReadOnly) {
+                assertThat(output).doesNotContain("is rolled back");
+            } else {
+                assertThat(output).containsPattern("WARN.*Orders.place.* is rolled back.* blocking locked method");
+            }
+        });
+    }
+
+    /** The manual's advice for a fallback that writes: it belongs to the caller, and calls a locked method. */
+    @Test
+    void fallbackOfTheCallerCommitsUnderItsOwnLock() {
+        inApplication(() -> {
+            CompletableFuture<String> call = stock.reserve(CompletableFuture::new);
+            awaitReturnOfTheMethod(call);
+            CompletableFuture<String> recovered =
+                    call.exceptionallyAsync(failure -> stock.reserveLater(this::write), new SimpleAsyncTaskExecutor());
+
+            Locking.lose("orders", locks);
+
+            await().until(hasBegun::isDone);
+            assertThat(Locking.isFree("orders", locks)).isFalse();
+            mayCommit.complete(null);
+            assertThat(recovered).succeedsWithin(Duration.ofMinutes(1));
+            assertThat(outcome).isCompletedWithValue(TransactionSynchronization.STATUS_COMMITTED);
         });
     }
 
