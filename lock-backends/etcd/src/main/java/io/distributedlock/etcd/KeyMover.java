@@ -3,7 +3,6 @@ package io.distributedlock.etcd;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.etcd.jetcd.ByteSequence;
-import io.etcd.jetcd.Client;
 import io.etcd.jetcd.KeyValue;
 import io.etcd.jetcd.kv.TxnResponse;
 import io.etcd.jetcd.op.Cmp;
@@ -32,8 +31,7 @@ record KeyMover(EtcdConnection connection, EtcdLease lease) {
                 .<Op>map(own -> Op.get(ByteSequence.from(own.key, UTF_8), GetOption.DEFAULT))
                 .toList();
         // The lease is chosen after the read, so that no key returns to an earlier one.
-        return connection
-                .sendHedged(transaction(reads))
+        return commit(reads)
                 .thenCompose(read -> lease.proofInTerm(read.getHeader().getRaftTerm())
                         .thenCompose(proof -> moveFound(keys, read, proof.id())));
     }
@@ -49,7 +47,7 @@ record KeyMover(EtcdConnection connection, EtcdLease lease) {
         return moves.isEmpty()
                 ? CompletableFuture.completedFuture(
                         found.stream().map(ClaimKey::of).collect(Collectors.toMap(ClaimKey::key, Function.identity())))
-                : connection.send(transaction(moves)).thenCompose(moved -> findAndMove(keys));
+                : commit(moves).thenCompose(moved -> findAndMove(keys));
     }
 
     /** Has no effect once the key has changed, so it may arrive late or twice. */
@@ -72,8 +70,8 @@ record KeyMover(EtcdConnection connection, EtcdLease lease) {
         return moved;
     }
 
-    private static Function<Client, CompletableFuture<TxnResponse>> transaction(List<Op> operations) {
-        return client ->
-                client.getKVClient().txn().Then(operations.toArray(Op[]::new)).commit();
+    private CompletableFuture<TxnResponse> commit(List<Op> operations) {
+        return connection.sendHedged(client ->
+                client.getKVClient().txn().Then(operations.toArray(Op[]::new)).commit());
     }
 }

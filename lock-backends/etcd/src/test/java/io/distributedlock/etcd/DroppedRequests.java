@@ -7,15 +7,14 @@ import io.grpc.ClientInterceptor;
 import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.MethodDescriptor;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 
 /** Drops and counts all requests of one kind, so that they get no reply. */
 final class DroppedRequests implements ClientInterceptor {
 
     private final AtomicInteger count = new AtomicInteger();
-    private volatile @Nullable String kind;
+    private volatile String kind = "";
 
-    /** @param wanted the name of a gRPC method, or of an operation in a transaction */
+    /** @param wanted the name of a gRPC method */
     void drop(String wanted) {
         kind = wanted;
     }
@@ -31,8 +30,7 @@ final class DroppedRequests implements ClientInterceptor {
 
             @Override
             public void sendMessage(Q message) {
-                String wanted = kind;
-                isDropped = wanted != null && (method.getBareMethodName() + " " + message).contains(wanted);
+                isDropped = kind.equals(method.getBareMethodName());
                 if (isDropped) {
                     count.incrementAndGet();
                 } else {

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The requests with which an instance recovers from an election must not overload etcd. */
 @Tag("faults")
@@ -64,26 +65,14 @@ class ElectionCostTests {
         timer.shutdownNow();
     }
 
+    /** Sent only once, it could wait for a frozen leader until the held locks have expired. */
     @Test
-    void grantOfALeaseIsSentOnce() {
+    void grantOfALeaseIsRepeated() {
         dropped.drop("LeaseGrant");
         try (LockBackend backend = backend(false)) {
             var unused = backend.acquire(claim("order"));
 
-            assertSentOnce();
-        }
-    }
-
-    @Test
-    void moveIsSentOnce() throws Exception {
-        try (LockBackend backend = backend(false)) {
-            List<LockGrant> held = hold(backend, 1);
-            restart(open);
-            dropped.drop(DelayedRequest.PUT);
-
-            progress().until(() -> get(backend.renew(held).handle((renewed, failure) -> dropped.count() > 0)));
-
-            assertThat(dropped.count()).isOne();
+            progress().until(() -> dropped.count() >= 3);
         }
     }
 
@@ -94,18 +83,20 @@ class ElectionCostTests {
         try {
             var unused = read(connection);
 
-            assertSentOnce();
+            progress().until(() -> dropped.count() > 0);
+            await().during(Duration.ofMillis(1500)) // the last repeat would be due after one second
+                    .untilAsserted(() -> assertThat(dropped.count()).isOne());
         } finally {
             connection.close();
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"false, false", "true, true"})
-    void readIsRepeatedUnlessALoginIsPending(boolean hasLogin, boolean hasReplied) throws Exception {
+    @ValueSource(booleans = {false, true})
+    void readIsRepeatedUnlessALoginIsPending(boolean hasLogin) throws Exception {
         EtcdConnection connection = EtcdConnection.with(client(hasLogin), timer);
         try {
-            if (hasReplied) {
+            if (hasLogin) {
                 get(read(connection));
             }
             dropped.drop("Range");
@@ -132,13 +123,6 @@ class ElectionCostTests {
                     .hasOnlyElementsOfType(Renewal.Renewed.class);
             assertThat(leases(hasLogin)).singleElement().matches(lease -> former.contains(lease) != moves);
         }
-    }
-
-    /** The last repeat would be due after one second. */
-    private void assertSentOnce() {
-        progress().until(() -> dropped.count() > 0);
-        await().during(Duration.ofMillis(1500))
-                .untilAsserted(() -> assertThat(dropped.count()).isOne());
     }
 
     private static CompletableFuture<?> read(EtcdConnection connection) {
