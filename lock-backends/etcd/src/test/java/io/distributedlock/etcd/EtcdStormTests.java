@@ -71,7 +71,7 @@ class EtcdStormTests {
         }
     }
 
-    /** The released version keeps its etcd lease after an election, so a resumed leader can revoke its locks. */
+    /** A resumed leader can revoke the etcd leases that it knew. */
     @Nested
     @Tag("topologies")
     class WithPausedLeader extends Contract {
@@ -81,9 +81,7 @@ class EtcdStormTests {
 
         @Override
         public Store store() {
-            return withCrashes(etcd)
-                    .withFault("pause of the leader", this::pauseTheLeader)
-                    .withoutReleasedVersion();
+            return withCrashes(etcd).withFault("pause of the leader", this::pauseTheLeader);
         }
 
         /** For longer than a session, so that the former leader resumes with leases that seem expired. */

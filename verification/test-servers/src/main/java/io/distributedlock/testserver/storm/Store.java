@@ -24,7 +24,6 @@ public final class Store {
     boolean proxied = true;
     boolean keepsNotes = true;
     boolean fair = true;
-    boolean mixesVersions = true;
     boolean reusesKeys;
 
     private Store(Callable<? extends Collection<String>> leftovers, List<String> arguments) {
@@ -58,12 +57,6 @@ public final class Store {
     /** Allows readers to starve a writer. */
     public Store withoutQueue() {
         fair = false;
-        return this;
-    }
-
-    /** Runs this version in all instances, for a fault that the released version does not survive. */
-    public Store withoutReleasedVersion() {
-        mixesVersions = false;
         return this;
     }
 

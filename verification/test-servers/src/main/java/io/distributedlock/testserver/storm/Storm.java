@@ -65,7 +65,7 @@ public final class Storm implements AutoCloseable {
     /** Starts the workload, and returns when each instance has held a lock. */
     public void start() throws IOException {
         for (String name : INSTANCES) {
-            boolean released = name.equals("spared") && store.mixesVersions && !RELEASED.isEmpty();
+            boolean released = name.equals("spared") && !RELEASED.isEmpty();
             Instance instance = new Instance(main, store, directory.resolve(name), seeds.nextLong(), released);
             instances.add(instance);
             instance.launch();
