@@ -63,9 +63,10 @@ final class ConcurrentReentry {
         if (lease.wasReentered() && !lease.request().isReadLock() && warnedPlaces.add(lease)) {
             log.warn(
                     "Lock '{}' may not have excluded concurrent work: the thread {} acquired and re-entered it, and"
-                            + " the thread {} closed its lease at {}. If the reentry was a nested call, the code is"
-                            + " correct and needs no change. Otherwise it let another task or coroutine in: use"
-                            + " acquireAsync, whose lease no call can re-enter, not even a nested one{}",
+                            + " the thread {} closed its lease at {}. If the reentry was a nested call that ended"
+                            + " before the other thread began its work, the code is correct. Otherwise it let"
+                            + " another task or coroutine in: use acquireAsync, whose lease no call can re-enter,"
+                            + " not even a nested one{}",
                     lease.name(),
                     owner.getName(),
                     Thread.currentThread().getName(),

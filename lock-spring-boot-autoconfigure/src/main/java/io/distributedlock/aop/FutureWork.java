@@ -34,7 +34,7 @@ record FutureWork(
 
     /**
      * Reacts to the caller's cancellation. If advice has returned a future of its own, the work finishes under the
-     * locks: without this library, the cancellation would not reach the method's future and skip its later stages.
+     * locks. Cancelling the method's future would skip its later stages, which most advice keeps from happening.
      */
     void cancel(Executor threads) {
         if (isAdviceRunning()) {

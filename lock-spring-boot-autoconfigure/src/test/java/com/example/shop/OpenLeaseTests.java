@@ -126,7 +126,7 @@ class OpenLeaseTests {
                     .containsOnlyOnce(MOVED)
                     .contains(
                             "Lock 'import:0'",
-                            "nested call, the code is correct",
+                            "the code is correct",
                             "acquireAsync",
                             "acquired at " + getClass().getName());
         });

@@ -164,7 +164,7 @@ class RedissonSettingsTests {
         assertThat(output).doesNotContain("has a NameMapper");
 
         staging.run(context -> assertThat(context).hasNotFailed());
-        assertThat(output).containsOnlyOnce("give each its own lock.namespace").contains("put the tenant into each lock name");
+        assertThat(output).containsOnlyOnce("give each its own lock.namespace").contains("put the tenant into the names");
     }
 
     /** Redisson 3 and 4 have the interface in different packages. */

@@ -217,7 +217,7 @@ public final class RedissonSettings {
             log.warn(
                     "The Redisson client '{}' has a NameMapper, which does not apply to the locks:"
                             + " all environments and tenants on this Redis share those of the namespace '{}'."
-                            + " To separate tenants, put the tenant into each lock name, as in"
+                            + " To separate tenants, put the tenant into the names of its locks, as in"
                             + " \"import:#{@tenants.current()}\"; lock.namespace does not separate them."
                             + " To separate environments, give each its own lock.namespace."
                             + " Both rename the locks, so stop all instances first."
