@@ -1,5 +1,6 @@
 package io.distributedlock.jdbc;
 
+import io.distributedlock.internal.Environment;
 import io.distributedlock.spi.queue.QueueBackend.Stored;
 import io.distributedlock.spi.queue.QueueBackend.Write;
 import io.distributedlock.spi.support.PlainSql;
@@ -21,7 +22,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TimeZone;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -134,7 +134,7 @@ final class PlainTable extends LockTable {
     boolean confirm(String row, Stored stored) throws SQLException {
         PreparedStatement update = bound(
                 "update %1$s set lock_version = ? where id = ? and lock_version = ?",
-                ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE), PlainSql.keyOf(row), stored.version());
+                Environment.SYSTEM.newVersion(), PlainSql.keyOf(row), stored.version());
         return change(update) > 0;
     }
 
