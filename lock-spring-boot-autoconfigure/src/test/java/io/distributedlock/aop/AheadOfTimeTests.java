@@ -3,6 +3,7 @@ package io.distributedlock.aop;
 import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.LockManager;
@@ -88,7 +89,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** Applications whose bean definitions are generated at build time, as for a native image. */
 @Tag("faults") // not a fault, but it compiles whole applications
-@Tag("nightly") // the default run of CI processes one application in verification/smoke
+@Tag("nightly") // the default run of CI processes two applications in verification/smoke
 @Isolated("AOT processing captures the proxy classes that any thread generates")
 class AheadOfTimeTests {
 
@@ -278,6 +279,13 @@ class AheadOfTimeTests {
     }
 
     @Test
+    @CompileWithForkedClassLoader
+    void contextThatWasGeneratedForMemoryDoesNotStartWithAStore() {
+        assertThatThrownBy(() -> run("redis", context -> {}, Shop.class))
+                .hasMessageContaining("processed ahead of time with lock.backend=memory");
+    }
+
+    @Test
     void beansForEtcdCanBeGenerated() {
         assertThat(process(new InMemoryGeneratedFiles(), "etcd")).isNotNull();
     }
@@ -335,15 +343,19 @@ class AheadOfTimeTests {
         }
     }
 
-    @SuppressWarnings("unchecked")
     private static void run(Consumer<GenericApplicationContext> test, Class<?>... beans) {
+        run("memory", test, beans);
+    }
+
+    @SuppressWarnings("unchecked")
+    private static void run(String backend, Consumer<GenericApplicationContext> test, Class<?>... beans) {
         InMemoryGeneratedFiles files = new InMemoryGeneratedFiles();
         process(files, "memory", beans);
         Map<String, ?> classes = files.getGeneratedFiles(Kind.CLASS);
         TestCompiler.forSystem().with(CompilerFiles.from(files)).compile(compiled -> {
             SpringProperties.setFlag(AotDetector.AOT_ENABLED);
             try (GenericApplicationContext context = new GenericApplicationContext()) {
-                properties("memory").applyTo(context);
+                properties(backend).applyTo(context);
                 compiled.getInstance(ApplicationContextInitializer.class).initialize(context);
                 context.refresh();
                 test.accept(context);
