@@ -168,8 +168,9 @@ lane_spring-boot() {
   full+=,RedissonSettingsTests,RollingMigrationTests,MovedShopTests,UnusualBeansTests,ListenerRecipeTests
   full+=,ForeignPropertyTests,NextRequestTests,TomcatHolderTests,JettyHolderTests
   boot3=$full,AloneTests,CoroutineAloneTests,AlwaysLockedTests,CoroutineAlwaysLockedTests,DestroyedJobTests
-  if $all; then with_boot 3.5.16 $boot3,DifferentialTests; else with_boot 3.5.16 $boot3; fi
-  with_boot 4.2.0 $full,DifferentialTests,SbomTests -Dsmoke.peer=3.5.16
+  if $all; then aot=(-Paot); boot3+=,DifferentialTests; else aot=(); fi
+  with_boot 3.5.16 $boot3 "${aot[@]}"
+  with_boot 4.2.0 $full,DifferentialTests,SbomTests -Dsmoke.peer=3.5.16 "${aot[@]}"
   if $all; then
     with_boot 3.4.13 UnsupportedVersionTests -pl minimal -Pboot3 -Dspring-boot.aot.skip
     with_boot 4.0.10 $small -pl links,minimal

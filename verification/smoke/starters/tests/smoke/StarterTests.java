@@ -7,20 +7,24 @@ import io.distributedlock.Lease;
 import io.distributedlock.LockManager;
 import io.distributedlock.LockNotAcquiredException;
 import io.distributedlock.LockRequest;
-import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.spi.LockBackend;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.aot.AotDetector;
 import org.springframework.boot.SpringApplication;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Import;
+import org.springframework.core.SpringProperties;
 import org.springframework.util.ClassUtils;
+import smoke.StarterApplication.Orders;
 
 /** A starter is enough to lock a method, and brings no client of another store. */
 class StarterTests {
@@ -28,16 +32,9 @@ class StarterTests {
     private static final List<String> BACKENDS =
             List.of(System.getProperty("smoke.backends").split(","));
 
-    @EnableAutoConfiguration
-    @Import(Orders.class)
-    static class Application {}
-
-    static class Orders {
-
-        @DistributedLock(name = "order:#{#id}", waitTime = "0")
-        public String pay(long id) {
-            return "paid";
-        }
+    @AfterEach
+    void stopUsingGeneratedCode() {
+        SpringProperties.setProperty(AotDetector.AOT_ENABLED, null);
     }
 
     @ParameterizedTest
@@ -52,12 +49,25 @@ class StarterTests {
         assertThat(ClassUtils.isPresent(client, null)).isEqualTo(BACKENDS.contains(backend));
     }
 
-    @Test
-    void locksAMethod() throws IOException {
+    static List<Boolean> generatedCode() {
+        return Boolean.getBoolean("smoke.aot") ? List.of(false, true) : List.of(false);
+    }
+
+    @ParameterizedTest
+    @MethodSource("generatedCode")
+    @ExtendWith(OutputCaptureExtension.class)
+    void locksAMethod(boolean usesGeneratedCode, CapturedOutput output) throws IOException {
+        SpringProperties.setProperty(AotDetector.AOT_ENABLED, Boolean.toString(usesGeneratedCode));
         if (BACKENDS.get(0).equals("jdbc")) {
             assertLocks("--lock.backend=jdbc", "H2");
-            return;
+        } else {
+            assertLocksInRedis();
         }
+        assertThat(output.getAll().contains("AOT-processed")).isEqualTo(usesGeneratedCode);
+        assertThat(output).doesNotContain("processed ahead of time");
+    }
+
+    private static void assertLocksInRedis() throws IOException {
         String port;
         try (ServerSocket free = new ServerSocket(0)) {
             port = Integer.toString(free.getLocalPort());
@@ -76,7 +86,9 @@ class StarterTests {
     private static void assertLocks(String setting, String store) {
         // With MongoDB's driver on the class path, Spring Boot 3 would connect to its default port.
         String[] settings = {setting, "--spring.data.mongodb.port=1"};
-        try (ConfigurableApplicationContext application = SpringApplication.run(Application.class, settings)) {
+        SpringApplication starter = new SpringApplication(StarterApplication.class);
+        starter.setMainApplicationClass(StarterApplication.class);
+        try (ConfigurableApplicationContext application = starter.run(settings)) {
             assertThat(application.getBean(LockBackend.class).description()).containsIgnoringCase(store);
             Orders orders = application.getBean(Orders.class);
             LockRequest order = LockRequest.of("order:7").waitTime(Duration.ofMinutes(1));

@@ -23,6 +23,7 @@ record DigestedFields(
         @Nullable String problem) {
 
     static DigestedFields of(Class<?> type) {
+        NativeReflection.requireRegistered(type);
         List<Field> fields = new ArrayList<>();
         ReflectionUtils.doWithFields(
                 type,

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aot.hint.MemberCategory;
+import org.springframework.aot.hint.ReflectionHints;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -53,6 +55,14 @@ enum WebArgument {
         this.types = List.of(types);
     }
 
+    /** Registers the getters that {@link #read} calls. */
+    static void registerHints(ReflectionHints hints, @Nullable ClassLoader loader) {
+        Stream.concat(
+                        Stream.of("jakarta.servlet.ServletRequest"),
+                        Stream.of(MULTIPART, USER, UPLOAD, JSON).flatMap(kind -> kind.types.stream()))
+                .forEach(type -> hints.registerTypeIfPresent(loader, type, MemberCategory.INVOKE_PUBLIC_METHODS));
+    }
+
     /** Returns {@code null} for an ordinary value. */
     static @Nullable WebArgument of(Class<?> type) {
         List<String> names = withSupertypes(type).map(Class::getName).toList();
@@ -60,6 +70,18 @@ enum WebArgument {
                 .filter(kind -> kind.types.stream().anyMatch(names::contains))
                 .findFirst()
                 .orElse(null);
+    }
+
+    /**
+     * Whether an object of a web library is known to have no {@code equals()}, or a field without one. A native image
+     * cannot find that out, because those classes are not registered for reflection.
+     */
+    static boolean isNeverAValue(Object value) {
+        WebArgument kind = of(value.getClass());
+        return kind == CONTEXT
+                || (kind == UPLOAD && value.getClass().getName().matches("org\\.(springframework|apache|eclipse)\\..*"))
+                || (kind == JSON
+                        && Stream.of("isObject", "isArray").anyMatch(is -> Boolean.TRUE.equals(JSON.read(value, is))));
     }
 
     boolean includes(Class<?> type) {
