@@ -30,11 +30,12 @@ class DocumentedCodeTests {
     private static final Pattern JAVA = Pattern.compile("```(?:java|kotlin)\n(.*?)```", Pattern.DOTALL);
 
     private final List<String> code = Stream.of(
-                    "lock-spring-boot-autoconfigure",
-                    "lock-spring-boot-test",
-                    "verification/smoke/migration",
-                    "verification/smoke/kafka")
-            .map(module -> Path.of("..", module, "src/test"))
+                    "lock-spring-boot-autoconfigure/src/test",
+                    "lock-spring-boot-test/src/test",
+                    "verification/smoke/migration/src/test",
+                    "verification/smoke/kafka/src/test",
+                    "verification/smoke/native/src")
+            .map(sources -> Path.of("..", sources))
             .flatMap(tests -> Stream.concat(files(tests, ".java"), files(tests, ".kt")))
             .map(DocumentedCodeTests::read)
             .toList();
