@@ -95,6 +95,11 @@ public class Names {
         return held();
     }
 
+    @DistributedLock("code:#{#value.code}")
+    public String code(Object value) {
+        return held();
+    }
+
     @NoRepeat
     public String submit(Object content) {
         return held();

@@ -5,11 +5,12 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.core.NestedExceptionUtils;
-import org.springframework.security.authentication.RememberMeAuthenticationToken;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
+import org.springframework.security.oauth2.core.user.DefaultOAuth2User;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.ui.Model;
 import org.springframework.validation.BindingResult;
@@ -91,7 +92,8 @@ public class Pages {
             case "otherRecord" -> names.submit(new Coupon("spring"));
             case "otherPrincipal" -> names.submit(new Guest("ann", 3));
             case "otherUser" -> names.submit(new Member("ann", new Coupon("spring")));
-            case "otherLogin" -> names.submit(new RememberMeAuthenticationToken("key", "ann", List.of()));
+            case "otherLogin" -> names.submit(new DefaultOAuth2User(List.of(), Map.of("sub", "ann"), "sub"));
+            case "otherMethod" -> names.code(new Coupon("spring"));
             default -> throw new AssertionError(kind);
         };
     }

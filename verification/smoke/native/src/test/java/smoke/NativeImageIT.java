@@ -114,8 +114,9 @@ class NativeImageIT {
         "otherRecord, @RegisterReflectionForBinding(Coupon.class)",
         "otherPrincipal, @RegisterReflectionForBinding(Guest.class)",
         "otherUser, @RegisterReflectionForBinding(Member.class)",
-        "otherLogin, @RegisterReflectionForBinding(RememberMeAuthenticationToken.class)",
-        "otherBean, INVOKE_PUBLIC_METHODS"
+        "otherLogin, @RegisterReflectionForBinding(DefaultOAuth2User.class)",
+        "otherMethod, INVOKE_PUBLIC_METHODS",
+        "otherBean, reachability-metadata.json"
     })
     void unregisteredClassThrowsAndNamesTheFix(String kind, String fix) {
         assertThat(get(jvm, "/names/" + kind).body()).matches("\\[.+]");

@@ -17,7 +17,8 @@ final class NativeReflection {
 
         private UnregisteredClassException(Class<?> type) {
             super(("A lock name cannot use a %s, because this native image has not registered that class for"
-                            + " reflection. Add @RegisterReflectionForBinding(%s.class) to a configuration class")
+                            + " reflection. Add @RegisterReflectionForBinding(%s.class) to a configuration class"
+                            + " that has no @RegisterReflection, which would override it")
                     .formatted(type.getName(), type.getSimpleName()));
         }
     }
@@ -47,6 +48,7 @@ final class NativeReflection {
         return NativeDetector.inNativeImage() && failure instanceof EvaluationException
                 ? ". In a native image, a class whose method an expression calls needs @RegisterReflection(classes = …,"
                         + " memberCategories = INVOKE_PUBLIC_METHODS) on a configuration class"
+                        + " that has no @RegisterReflectionForBinding"
                 : "";
     }
 }
