@@ -26,7 +26,6 @@ exclude_docs: |
   !/site/extra.css
 not_in_nav: |
   /adr/0*.md
-  /upgrading.md
 validation:
   omitted_files: warn
   absolute_links: warn

@@ -254,7 +254,7 @@ class RedissonSettingsTests {
                 .withBean("redisson", RedissonClient.class, () -> Mockito.mock(RedissonClient.class, answers)));
     }
 
-    /** The fix for the dependency cycle in docs/upgrading.md. */
+    /** The fix for the dependency cycle in upgrading.md. */
     static class NeedsTheLocks {
 
         NeedsTheLocks(LockManager locks) {}
