@@ -32,7 +32,7 @@ abstract class VirtualThreadClauses extends ManagerClauses {
     }
 
     @Test
-    @EnabledForJreRange(min = JRE.JAVA_21)
+    @EnabledForJreRange(min = JRE.JAVA_21, disabledReason = "Virtual threads need Java 21 or later")
     @DisplayName("is never pinned to its carrier while waiting or releasing")
     void isNeverPinned(@TempDir Path directory) throws Exception {
         lockOnVirtualThreads(); // warm-up: class initialization would pin the thread
