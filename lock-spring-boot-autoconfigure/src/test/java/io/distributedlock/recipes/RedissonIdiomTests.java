@@ -28,6 +28,8 @@ import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** The translations of Redisson's idioms in docs/migration.md. */
 @SpringBootTest(
@@ -46,11 +48,26 @@ class RedissonIdiomTests {
     })
     static class Orders {
 
+        @Autowired
+        private LockManager locks;
+
         private int reports;
 
         @Transactional
         public void inTransaction(Runnable work) {
             work.run();
+        }
+
+        @Transactional
+        public void spend(long account) {
+            try (Lease lease = locks.acquire(LockRequest.of("credits:" + account))) {
+                TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                    @Override
+                    public void afterCommit() {
+                        assertThat(lease.isHeld()).isTrue();
+                    }
+                });
+            }
         }
 
         @Scheduled(cron = "0 0 2 * * *")
@@ -165,6 +182,13 @@ class RedissonIdiomTests {
             assertThat(isTaken()).isTrue();
         });
         assertThat(isTaken()).isFalse();
+    }
+
+    @Test
+    void closeInsideATransaction() {
+        orders.spend(7);
+
+        assertThat(Locking.isFree("credits:7", locks)).isTrue();
     }
 
     @Test
