@@ -64,7 +64,8 @@ class StarterTests {
             assertLocksInRedis();
         }
         assertThat(output.getAll().contains("AOT-processed")).isEqualTo(usesGeneratedCode);
-        assertThat(output).doesNotContain("processed ahead of time");
+        assertThat(output.getAll().contains("ahead of time with no leader election")).isEqualTo(usesGeneratedCode);
+        assertThat(output).doesNotContain("ahead of time with lock");
     }
 
     private static void assertLocksInRedis() throws IOException {
@@ -85,7 +86,8 @@ class StarterTests {
 
     private static void assertLocks(String setting, String store) {
         // With MongoDB's driver on the class path, Spring Boot 3 would connect to its default port.
-        String[] settings = {setting, "--spring.data.mongodb.port=1"};
+        // The role is the only setting that differs from those of the build.
+        String[] settings = {setting, "--spring.data.mongodb.port=1", "--lock.election.roles=billing"};
         SpringApplication starter = new SpringApplication(StarterApplication.class);
         starter.setMainApplicationClass(StarterApplication.class);
         try (ConfigurableApplicationContext application = starter.run(settings)) {

@@ -21,7 +21,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
-import org.springframework.context.annotation.FullyQualifiedAnnotationBeanNameGenerator;
+import org.springframework.context.annotation.FullyQualifiedConfigurationBeanNameGenerator;
 import org.springframework.core.SpringProperties;
 import org.springframework.mock.env.MockEnvironment;
 
@@ -41,7 +41,7 @@ class BuildTimeSettingsTests {
     private static void start(String built, String run, Class<?>... ownBeans) {
         try (AnnotationConfigApplicationContext build = new AnnotationConfigApplicationContext()) {
             settings(built).applyTo(build);
-            build.setBeanNameGenerator(FullyQualifiedAnnotationBeanNameGenerator.INSTANCE); // as for imported classes
+            build.setBeanNameGenerator(new FullyQualifiedConfigurationBeanNameGenerator()); // not the usual names
             List.of(ownBeans).forEach(build::register);
             build.register(Configurations.getClasses(AutoConfigurations.of(
                     EtcdLockAutoConfiguration.class,
@@ -52,11 +52,16 @@ class BuildTimeSettingsTests {
                     RedisQuorumLockAutoConfiguration.class,
                     ZooKeeperLockAutoConfiguration.class,
                     LeaderElectionAutoConfiguration.class)));
-            build.refreshForAotProcessing(new RuntimeHints());
+            run(build, run);
+        }
+    }
 
-            MockEnvironment environment = new MockEnvironment();
-            settings(run).applyTo(environment);
-            SpringProperties.setFlag(AotDetector.AOT_ENABLED);
+    private static void run(AnnotationConfigApplicationContext build, String settings) {
+        build.refreshForAotProcessing(new RuntimeHints());
+        MockEnvironment environment = new MockEnvironment();
+        settings(settings).applyTo(environment);
+        SpringProperties.setFlag(AotDetector.AOT_ENABLED);
+        try {
             new LockPropertiesCheck(environment, LockProperties.keys(), backends())
                     .postProcessBeanFactory(build.getBeanFactory());
         } finally {
@@ -109,6 +114,17 @@ class BuildTimeSettingsTests {
     })
     void acceptsSettingsThatSelectTheSameBeans(String built, String run, CapturedOutput output) {
         start(built, run);
+
+        assertThat(output).doesNotContain(WARNING);
+    }
+
+    @Test
+    void testSliceGetsNoWarning(CapturedOutput output) {
+        try (AnnotationConfigApplicationContext slice = new AnnotationConfigApplicationContext()) {
+            slice.register(LockSliceAutoConfiguration.class);
+
+            run(slice, "enabled=false election.roles=billing");
+        }
 
         assertThat(output).doesNotContain(WARNING);
     }

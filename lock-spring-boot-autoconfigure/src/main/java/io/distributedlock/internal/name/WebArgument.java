@@ -78,7 +78,7 @@ enum WebArgument {
      */
     static boolean isNeverAValue(Object value) {
         WebArgument kind = of(value.getClass());
-        return kind == CONTEXT
+        return (kind == CONTEXT && !isA(value.getClass(), "org.springframework.validation.SimpleErrors"))
                 || (kind == UPLOAD && value.getClass().getName().matches("org\\.(springframework|apache|eclipse)\\..*"))
                 || (kind == JSON
                         && Stream.of("isObject", "isArray").anyMatch(is -> Boolean.TRUE.equals(JSON.read(value, is))));

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 
@@ -15,7 +15,7 @@ import org.springframework.boot.context.properties.bind.Binder;
  * Reports settings that differ from those with which an application was processed ahead of time. They select beans, so
  * they no longer have an effect. The beans of the auto-configurations show what the build has selected.
  */
-record BuildTimeSettingsCheck(ListableBeanFactory beans, Binder binder) {
+record BuildTimeSettingsCheck(ConfigurableListableBeanFactory beans, Binder binder) {
 
     private static final Logger log = LoggerFactory.getLogger(LockPropertiesCheck.class);
 
@@ -23,6 +23,9 @@ record BuildTimeSettingsCheck(ListableBeanFactory beans, Binder binder) {
 
     /** @param backends the valid values of {@code lock.backend} */
     void check(List<String> backends) {
+        if (!has("InMemoryLockAutoConfiguration")) {
+            return; // a test slice, which lacks auto-configurations whatever its settings are
+        }
         String enabled = setting("lock.enabled");
         String backend = setting("lock.backend");
         if (has("InMemoryLockAutoConfiguration$SwitchedOff")) {
@@ -52,13 +55,16 @@ record BuildTimeSettingsCheck(ListableBeanFactory beans, Binder binder) {
         return backends.stream()
                 .filter(backend -> backend.equals("memory")
                         ? has("InMemoryLockAutoConfiguration$InMemory")
-                                && beans.containsBeanDefinition("distributedLockBackend")
+                                && Stream.of(beans.getBeanDefinitionNames())
+                                        .anyMatch(name -> name.endsWith("distributedLockBackend"))
                         : has(backend.replace("-", "") + "LockAutoConfiguration"))
                 .findFirst();
     }
 
+    /** Compares classes, because the application may have its own generator of bean names. */
     private boolean has(String configuration) {
         return Stream.of(beans.getBeanDefinitionNames())
+                .map(name -> beans.getBeanDefinition(name).getBeanClassName())
                 .anyMatch(("io.distributedlock.autoconfigure." + configuration)::equalsIgnoreCase);
     }
 

@@ -16,6 +16,7 @@ import org.springframework.core.test.tools.CompileWithForkedClassLoader;
 import org.springframework.objenesis.SpringObjenesis;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.core.AuthenticatedPrincipal;
+import org.springframework.validation.SimpleErrors;
 
 /** In a native image, an unregistered class shows no members. A generated class without any stands in for it. */
 @Isolated("sets the system property of a native image")
@@ -55,6 +56,7 @@ class UnregisteredClassTests {
         String advice = "@RegisterReflectionForBinding(UnregisteredClassTestsVip.class)";
 
         assertThat(digest(List.of(new Customer("Ann"), new Sender("Ann")))).hasSize(32);
+        assertThat(digest(new SimpleErrors("order"))).isNotEqualTo(digest(new SimpleErrors("cart")));
         assertThatIllegalStateException().isThrownBy(() -> KeyParts.one(hidden)).withMessageContaining(advice);
         assertThat(List.of(
                         hidden,
