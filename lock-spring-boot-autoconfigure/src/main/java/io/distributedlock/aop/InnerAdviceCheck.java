@@ -78,7 +78,9 @@ final class InnerAdviceCheck {
         }
     }
 
-    /** Spring's cache does that to await the end of a {@code Flux}, and to load a {@code Mono} with {@code sync = true}. */
+    /**
+     * Spring's cache does that to await the end of a {@code Flux}, and to load a {@code Mono} with {@code sync = true}.
+     */
     private static boolean subscribesItself(@Nullable CacheOperationSource source, LockedMethod locked, Class<?> type) {
         Collection<CacheOperation> operations =
                 source == null ? null : source.getCacheOperations(locked.method(), type);

@@ -37,6 +37,7 @@ class NativeHintsTests {
 
     record Note(String text) {}
 
+    @SuppressWarnings("ArrayRecordComponent") // the hints must cover the elements of an array
     record Line(Payment[] payments) {}
 
     record Invoice(UUID customer, LocalDate day) {}

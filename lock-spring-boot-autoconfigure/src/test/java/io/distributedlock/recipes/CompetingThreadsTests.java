@@ -13,6 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -29,7 +30,7 @@ class CompetingThreadsTests {
         @DistributedLock("coupons")
         public void take() {
             int seen = left;
-            Thread.yield();
+            LockSupport.parkNanos(1_000_000); // without a lock, updates would be lost here
             left = seen - 1;
         }
 
