@@ -7,7 +7,6 @@ import io.distributedlock.LockManager;
 import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
 import io.micrometer.core.annotation.Timed;
-import io.micrometer.core.aop.TimedAspect;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +14,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAspectsAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 
@@ -74,7 +75,9 @@ class CancelledPaymentTests {
 
     private static void assertIsRecorded(Function<ApplicationContext, CompletableFuture<String>> pay) {
         Locking.application(Bank.class, TimedPayments.class, BlockingPayments.class)
-                .withBean(TimedAspect.class, () -> new TimedAspect(new SimpleMeterRegistry()))
+                .withBean(SimpleMeterRegistry.class)
+                .withConfiguration(AutoConfigurations.of(MetricsAspectsAutoConfiguration.class))
+                .withPropertyValues("management.observations.annotations.enabled=true")
                 .run(context -> {
                     Bank bank = context.getBean(Bank.class);
                     LockManager locks = context.getBean(LockManager.class);
