@@ -8,6 +8,7 @@ import io.distributedlock.testserver.RedisServerExtension;
 import io.distributedlock.testserver.Signal;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -62,8 +63,8 @@ class RolledOutJobRecordTests {
         try {
             dying.awaitLine("READY"::equals, TIMEOUT);
             surviving.awaitLine("READY"::equals, TIMEOUT);
-            int before = completed(dying, surviving).size();
-            await().atMost(TIMEOUT).until(() -> completed(dying, surviving).size() >= before + 3);
+            int before = completed(dying).size();
+            await().atMost(TIMEOUT).until(() -> endsWithThreeRunsInARow(completed(dying), before));
 
             dying.say("hang");
             String hangs = dying.awaitLine(line -> line.startsWith("HANGS "), TIMEOUT);
@@ -73,6 +74,18 @@ class RolledOutJobRecordTests {
         } finally {
             assertThat(completed(dying, surviving)).doesNotHaveDuplicates();
         }
+    }
+
+    /**
+     * An instance takes over only a due time for which its own timer has fired. While the JVMs warm up, they take
+     * turns, and a slow run makes Spring skip the next firing of that instance.
+     */
+    private static boolean endsWithThreeRunsInARow(List<String> runs, int ignored) {
+        List<Instant> due = runs.stream()
+                .skip(Math.max(ignored, runs.size() - 3))
+                .map(line -> Instant.parse(line.substring("DONE ".length())))
+                .toList();
+        return due.size() == 3 && due.get(0).plusSeconds(4).equals(due.get(2));
     }
 
     private static List<String> completed(ChildJvm... instances) {
