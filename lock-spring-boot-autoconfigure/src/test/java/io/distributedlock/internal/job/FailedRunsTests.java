@@ -124,10 +124,13 @@ class FailedRunsTests extends JobFixture {
         assertThat(runs).containsExactly("one", "one");
     }
 
-    /** The next holder has read the record, so the store rejects the end of the run. */
+    /**
+     * The next holder has read the record, so the store rejects the end of the run. That holder is a new instance: one
+     * that was up at the due time would take the run over.
+     */
     @Test
     void runWhoseEndWasRejectedIsRecordedLaterAndNotRepeated() {
-        two.runAt(DUE.minusSeconds(60));
+        one.runAt(DUE.minusSeconds(60));
         one.runAt(DUE, () -> {
             one.engine.forceRelease(JOB);
             two.runAt(DUE.plusSeconds(60));
@@ -137,7 +140,7 @@ class FailedRunsTests extends JobFixture {
         await().atMost(Duration.ofSeconds(30)).until(() -> one.last().missed().isEmpty());
         assertThat(one.last().outcome()).isEqualTo(Outcome.DONE);
         assertThat(one.last().through()).isEqualTo(DUE.plusSeconds(60));
-        assertThat(runs).containsExactly("two", "one", "two");
+        assertThat(runs).containsExactly("one", "one", "two");
     }
 
     @Test
