@@ -47,10 +47,6 @@ class RolledOutJobRecordTests {
     void thisBuildTakesOverFromTheReleasedVersion() throws IOException {
         try (ChildJvm released = ChildJvm.startReleased(RecordedJobProcess.class, arguments(false));
                 ChildJvm current = ChildJvm.start(RecordedJobProcess.class, arguments(true))) {
-            awaitReady(released, current);
-            int before = completed(released, current).size();
-            await().atMost(TIMEOUT).until(() -> completed(released, current).size() >= before + 3);
-
             assertTakeOver(released, current);
         }
     }
@@ -59,20 +55,17 @@ class RolledOutJobRecordTests {
     void theReleasedVersionTakesOverFromThisBuild() throws IOException {
         try (ChildJvm released = ChildJvm.startReleased(RecordedJobProcess.class, arguments(true));
                 ChildJvm current = ChildJvm.start(RecordedJobProcess.class, arguments(false))) {
-            awaitReady(released, current);
-            int before = completed(current).size();
-            await().atMost(TIMEOUT).until(() -> endsWithThreeRunsInARow(completed(current), before));
-
             assertTakeOver(current, released);
         }
     }
 
-    private static void awaitReady(ChildJvm... instances) {
-        Stream.of(instances).forEach(instance -> instance.awaitLine("READY"::equals, TIMEOUT));
-    }
-
     private static void assertTakeOver(ChildJvm dying, ChildJvm surviving) {
         try {
+            dying.awaitLine("READY"::equals, TIMEOUT);
+            surviving.awaitLine("READY"::equals, TIMEOUT);
+            int before = completed(dying).size();
+            await().atMost(TIMEOUT).until(() -> endsWithThreeRunsInARow(completed(dying), before));
+
             dying.say("hang");
             String hangs = dying.awaitLine(line -> line.startsWith("HANGS "), TIMEOUT);
             dying.send(Signal.KILL);
@@ -84,8 +77,8 @@ class RolledOutJobRecordTests {
     }
 
     /**
-     * The released version takes over only a due time for which its own timer has fired. While the JVMs warm up, they
-     * take turns, and a slow run makes Spring skip the next firing of that instance.
+     * An instance takes over only a due time for which its own timer has fired. While the JVMs warm up, they take
+     * turns, and a slow run makes Spring skip the next firing of that instance.
      */
     private static boolean endsWithThreeRunsInARow(List<String> runs, int ignored) {
         List<Instant> due = runs.stream()

@@ -124,13 +124,10 @@ class FailedRunsTests extends JobFixture {
         assertThat(runs).containsExactly("one", "one");
     }
 
-    /**
-     * The next holder has read the record, so the store rejects the end of the run. That holder is a new instance: one
-     * that was up at the due time would take the run over.
-     */
+    /** The next holder has read the record, so the store rejects the end of the run. */
     @Test
     void runWhoseEndWasRejectedIsRecordedLaterAndNotRepeated() {
-        one.runAt(DUE.minusSeconds(60));
+        two.runAt(DUE.minusSeconds(60));
         one.runAt(DUE, () -> {
             one.engine.forceRelease(JOB);
             two.runAt(DUE.plusSeconds(60));
@@ -140,7 +137,7 @@ class FailedRunsTests extends JobFixture {
         await().atMost(Duration.ofSeconds(30)).until(() -> one.last().missed().isEmpty());
         assertThat(one.last().outcome()).isEqualTo(Outcome.DONE);
         assertThat(one.last().through()).isEqualTo(DUE.plusSeconds(60));
-        assertThat(runs).containsExactly("one", "one", "two");
+        assertThat(runs).containsExactly("two", "one", "two");
     }
 
     @Test
