@@ -2,12 +2,12 @@ package io.distributedlock.aop;
 
 import io.distributedlock.Lease;
 import io.distributedlock.LockLostException;
-import io.distributedlock.internal.lease.EngineWiring;
+import io.distributedlock.internal.lease.ThreadLeases;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.function.Supplier;
 import org.springframework.transaction.TransactionExecution;
 
 /**
@@ -19,7 +19,15 @@ final class RefusedCommits {
     private static final Set<TransactionExecution> REFUSED =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
+    /** The leases that code had open when a transaction began. */
+    private static final Map<TransactionExecution, List<? extends Lease>> AROUND =
+            Collections.synchronizedMap(new WeakHashMap<>());
+
     private RefusedCommits() {}
+
+    static void begun(TransactionExecution transaction) {
+        ThreadLeases.ofThread().ifPresent(leases -> AROUND.put(transaction, leases.awaitingClose()));
+    }
 
     static void add(TransactionExecution transaction) {
         REFUSED.add(transaction);
@@ -35,33 +43,15 @@ final class RefusedCommits {
         }
     }
 
-    /**
-     * Follows the application's {@code afterCompletion} callbacks, so that an {@code unlock()} there reports the loss.
-     *
-     * @param around the innermost lease of each lock when the transaction began
-     * @param open supplies the innermost lease of each lock, if code has yet to close it
-     */
-    static void rolledBack(TransactionExecution transaction, List<Lease> around, Supplier<List<Lease>> open) {
-        if (REFUSED.remove(transaction)) {
-            List<Lease> lost;
-            do { // once for each reentry
-                lost = open.get().stream()
-                        .filter(lease -> !lease.isHeld() && around.stream().noneMatch(outer -> protects(outer, lease)))
-                        .toList();
-                lost.forEach(Lease::release);
-            } while (!lost.isEmpty());
-        }
+    static void committed(TransactionExecution transaction) {
+        AROUND.remove(transaction);
     }
 
-    /**
-     * Whether a lease must stay open, so that the locks around the transaction do. If the transaction has closed the
-     * outer lease, an even earlier one may now be the innermost. And {@code unlock()} closes whichever lease was locked
-     * last, so without the reentry, a late call would close the outer one.
-     */
-    private static boolean protects(Lease outer, Lease lease) {
-        return outer.name().equals(lease.name())
-                && (outer.equals(lease)
-                        || Leases.isClosed(outer)
-                        || (outer instanceof EngineWiring.Deferrable own && own.isUnderLockCall()));
+    /** Follows the application's {@code afterCompletion} callbacks, so an {@code unlock()} there reports the loss. */
+    static void rolledBack(TransactionExecution transaction) {
+        List<? extends Lease> around = AROUND.remove(transaction);
+        if (REFUSED.remove(transaction)) {
+            ThreadLeases.ofThread().ifPresent(leases -> leases.closeLostSince(around == null ? List.of() : around));
+        }
     }
 }

@@ -31,9 +31,6 @@ public abstract class EngineWiring {
 
         /** Whether the application has acquired this lease on a thread, and has yet to close or unlock it. */
         boolean awaitsClose();
-
-        /** Whether this lease, or one that it has reentered, is from a {@code lock()} that is not yet unlocked. */
-        boolean isUnderLockCall();
     }
 
     /** Called once, when the engine's class is initialized. */
