@@ -38,6 +38,12 @@ public final class Acl {
         }
     }
 
+    /** As {@link #setDocumentedUser}, with the manual's changes for a Cluster. */
+    static void setDocumentedClusterUser(RedisCommands<String, String> server, String user, String namespace) {
+        setDocumentedUser(server, user, namespace);
+        setUser(server, user, "-pubsub " + inManual("A Cluster needs `(.*?)`"));
+    }
+
     private static String inManual(String pattern) {
         try {
             String page = Files.readString(Path.of("../../docs/operations/redis.md"));

@@ -354,16 +354,35 @@ class RedisClusterTests extends ClosingTests {
         }
     }
 
-    @Test
-    void theDocumentedPermissionsAreEnoughInACluster() {
-        String user = "locks-" + redis.slotOf("a");
+    private RedisLockBackend backendWithTheDocumentedPermissions(String user) {
         for (String uri : CLUSTER.uris()) {
-            Acl.setDocumentedUser(at(RedisURI.create(uri)), user, redis.namespace);
-            Acl.setUser(at(RedisURI.create(uri)), user, "-pubsub +cluster|nodes +asking");
+            Acl.setDocumentedClusterUser(at(RedisURI.create(uri)), user, redis.namespace);
         }
         RedisURI address = RedisURI.create(CLUSTER.uris().get(0));
         address.setCredentialsProvider(new StaticCredentialsProvider(user, "secret".toCharArray()));
-        RedisLockBackend limited = closedAfterTheTest(redis.backend(address));
+        return closedAfterTheTest(redis.backend(address));
+    }
+
+    @Test
+    void theDocumentedPermissionsAreEnoughWhileAHashSlotMoves() {
+        RedisLockBackend limited = backendWithTheDocumentedPermissions("moving-" + redis.slotOf("a"));
+        String name = names().get(0);
+        LockGrant held = held(limited::acquire, claim(name, LONG, LONG));
+        SlotMove move = slotMove(name);
+
+        move.begin();
+        move.keys();
+        CompletableFuture<List<Renewal>> atTarget = settled(limited.renew(List.of(held)));
+        move.end();
+        redis.refreshTopology();
+
+        assertThat(atTarget.join()).hasExactlyElementsOfTypes(Renewal.Renewed.class);
+    }
+
+    @Test
+    void theDocumentedPermissionsAreEnoughInACluster() {
+        String user = "locks-" + redis.slotOf("a");
+        RedisLockBackend limited = backendWithTheDocumentedPermissions(user);
         for (String name : names()) {
             LockClaim first = claim(name, LONG, LONG);
             LockGrant held = held(limited::acquire, first);
