@@ -3,8 +3,6 @@ package io.distributedlock.aop;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.TransactionExecution;
 
@@ -32,14 +30,6 @@ final class OpenTransactions {
     static boolean exist() {
         List<WeakReference<TransactionExecution>> begun = BEGUN.get();
         return begun != null && begun.stream().anyMatch(OpenTransactions::isOpen);
-    }
-
-    static Optional<TransactionExecution> innermost() {
-        List<WeakReference<TransactionExecution>> begun = Objects.requireNonNullElse(BEGUN.get(), List.of());
-        return begun.stream()
-                .filter(OpenTransactions::isOpen)
-                .reduce((outer, inner) -> inner)
-                .map(WeakReference::get);
     }
 
     private static boolean isOpen(WeakReference<TransactionExecution> reference) {

@@ -1,7 +1,5 @@
 package io.distributedlock.internal.lease;
 
-import io.distributedlock.Lease;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -25,16 +23,4 @@ public abstract class ThreadLeases {
 
     /** Makes the thread forget the marked leases. They stay open and are renewed, and any thread can close them. */
     public abstract void detachLeftOpen();
-
-    /** Returns the leases that the application has yet to close or unlock, the innermost last. */
-    public abstract List<? extends Lease> awaitingClose();
-
-    /**
-     * Closes the lost leases that have been acquired since an earlier call of {@link #awaitingClose}. A {@code lock()}
-     * stays open if an earlier lease is from the same {@code Lock}: its {@code unlock()} may still come, and would then
-     * close the earlier one.
-     *
-     * @param earlier the result of that call
-     */
-    public abstract void closeLostSince(List<? extends Lease> earlier);
 }
