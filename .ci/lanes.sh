@@ -1,7 +1,7 @@
 # The lanes of .ci/run. The steps of the lane NAME are in the function lane_NAME, and the workflow has a job for each.
 
 lanes_with_servers=(redis-zookeeper etcd mongodb databases faults applications server-versions jdk25 spring-boot)
-lanes=(verify lint site simulations "${lanes_with_servers[@]}" release)
+lanes=(verify lint site simulations starvation "${lanes_with_servers[@]}" release)
 
 on() { # NAME DIRECTORY TESTS ARGUMENT...
   if ! does_without "$1"; then
@@ -83,6 +83,12 @@ lane_simulations() {
 
   step "Interleavings of the engine's threads (Lincheck)"
   build test -Pcompiled,interleavings -pl lock-core "${selection[@]}"
+}
+
+lane_starvation() {
+  step "An instance that is short of CPU time"
+  build "${slow[@]}" test -am -pl lock-spring-boot-autoconfigure -Dtest=StarvedInstanceTests
+  expect_tests $journal StarvedInstanceTests
 }
 
 lane_redis-zookeeper() {

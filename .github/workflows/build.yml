@@ -21,7 +21,7 @@ jobs:
       fail-fast: false
       matrix:
         # The lanes of .ci/lanes.sh.
-        lane: [verify, lint, site, simulations, redis-zookeeper, etcd, mongodb, databases, faults, applications, server-versions, jdk25, spring-boot, release]
+        lane: [verify, lint, site, simulations, starvation, redis-zookeeper, etcd, mongodb, databases, faults, applications, server-versions, jdk25, spring-boot, release]
         exclude:
           - lane: ${{ inputs.all && 'none' || 'release' }}
     runs-on: ubuntu-latest

@@ -1,5 +1,6 @@
 package io.distributedlock.engine;
 
+import io.distributedlock.internal.CpuShortage;
 import io.distributedlock.internal.Environment;
 
 /**
@@ -16,5 +17,9 @@ record EngineClock(Environment environment) {
 
     long nanos() {
         return environment.nanoTime();
+    }
+
+    CpuShortage cpuShortage() {
+        return environment.cpuShortage();
     }
 }

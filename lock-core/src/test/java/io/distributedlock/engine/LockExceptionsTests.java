@@ -2,6 +2,7 @@ package io.distributedlock.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.distributedlock.internal.CpuShortage;
 import io.distributedlock.spi.support.Causes;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -10,7 +11,8 @@ import org.junit.jupiter.api.Test;
 
 class LockExceptionsTests {
 
-    private final LockExceptions failures = new LockExceptions("Redis at redis://locks:6379", Causes::reasons);
+    private final LockExceptions failures =
+            new LockExceptions("Redis at redis://locks:6379", Causes::reasons, CpuShortage.NONE);
 
     @Test
     void messageEndsWithTheRootCause() {

@@ -2,6 +2,7 @@ package io.distributedlock.engine;
 
 import io.distributedlock.Lease;
 import io.distributedlock.internal.Environment;
+import io.distributedlock.internal.lease.EngineWiring;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
@@ -40,6 +41,14 @@ public final class SimulatedEngine {
     /** How many calls count towards the limit of waiting calls. */
     public int waitingCalls() {
         return engine.waitingCallCount();
+    }
+
+    /** Whether there is an outage that was confirmed after this time. */
+    public boolean hasConfirmedAnOutageSince(long nanos) {
+        Diagnostics diagnostics =
+                (Diagnostics) EngineWiring.diagnosticsOf(engine).orElseThrow();
+        Outage outage = diagnostics.outages().confirmed("any");
+        return outage != null && !outage.wasKnownAt(nanos);
     }
 
     public boolean isIdle() {

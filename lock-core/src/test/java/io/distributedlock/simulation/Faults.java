@@ -15,6 +15,7 @@ final class Faults {
     enum Kind {
         PAUSE,
         SUSPEND,
+        CPU_SHORTAGE,
         PARTITION,
         SLOW_REPLY_THEN_PARTITION,
         CRASH,
@@ -91,6 +92,7 @@ final class Faults {
                     host.suspend(nanos);
                 }
             }
+            case CPU_SHORTAGE -> host.starve(nanos);
             case PARTITION -> host.link.partition(nanos);
             case SLOW_REPLY_THEN_PARTITION -> host.link.delayThenPartition(nanos);
             case CRASH -> simulation.restart(host);

@@ -1,7 +1,9 @@
 package io.distributedlock.simulation;
 
 import io.distributedlock.engine.TestTimer;
+import io.distributedlock.internal.CpuShortage;
 import io.distributedlock.internal.Environment;
+import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +18,8 @@ import java.util.random.RandomGenerator;
  */
 final class Host extends TestTimer implements Environment {
 
+    private static final long CATCH_UP = 5 * Scheduler.SECONDS;
+
     final Link link;
 
     /**
@@ -29,6 +33,8 @@ final class Host extends TestTimer implements Environment {
     private final Scheduler scheduler;
     private final long origin;
     private final double rate;
+    private final SimulatedCpu cpu;
+    private long shortageBegan;
     private long wallOffset;
     private long pausedUntil;
     private long suspendedUntil;
@@ -43,6 +49,7 @@ final class Host extends TestTimer implements Environment {
         this.rate = 1 + simulation.dice.nextDouble(-0.001, 0.001);
         this.suspends = simulation.dice.nextBoolean();
         this.link = new Link(this, simulation);
+        this.cpu = new SimulatedCpu(this::nanoTime);
     }
 
     // --- faults
@@ -58,6 +65,17 @@ final class Host extends TestTimer implements Environment {
             suspendedUntil = pausedUntil;
             suspendedNanos += nanos;
         }
+    }
+
+    /** Its replies are read late for this long, and it reports a shortage of CPU time until it has caught up. */
+    void starve(long nanos) {
+        shortageBegan = cpu.isPresent() ? shortageBegan : nanoTime();
+        cpu.reportShortage(Duration.ofNanos(link.delayReplies(nanos) + CATCH_UP));
+    }
+
+    /** When the present shortage of CPU time began, on its monotonic clock. */
+    long shortageBegan() {
+        return shortageBegan;
     }
 
     void stepWallClock(long nanos) {
@@ -95,6 +113,11 @@ final class Host extends TestTimer implements Environment {
     @Override
     public RandomGenerator random() {
         return simulation.dice;
+    }
+
+    @Override
+    public CpuShortage cpuShortage() {
+        return cpu;
     }
 
     @Override

@@ -55,6 +55,12 @@ final class Instance {
         }
     }
 
+    void checkCpuShortage() {
+        if (host.cpuShortage().isPresent() && engine.hasConfirmedAnOutageSince(host.shortageBegan())) {
+            simulation.history.violation("", "%s has confirmed an outage while it is short of CPU time", host);
+        }
+    }
+
     void leaveElection() {
         if (leadership.hold != null) {
             leadership.hold.working = false;

@@ -20,6 +20,7 @@ final class Link {
     private final Dice dice;
     private long partitionedUntil;
     private long nextReplyDelay;
+    private long lateUntil;
 
     Link(Host host, Simulation simulation) {
         this.host = host;
@@ -34,6 +35,16 @@ final class Link {
     /** Delays the next message to the host, then partitions the link, so that the host must rely on that message. */
     void delayThenPartition(long nanos) {
         nextReplyDelay = Math.min(nanos, SLOWEST);
+    }
+
+    /**
+     * For this long, each message to the host is delayed by over half of the time that is left.
+     *
+     * @return the time until the end, which an earlier call may have set
+     */
+    long delayReplies(long nanos) {
+        lateUntil = Math.max(lateUntil, simulation.scheduler.now() + nanos);
+        return lateUntil - simulation.scheduler.now();
     }
 
     /** Blocks, as a JDBC driver does. A request that failed may reach the store later. */
@@ -79,7 +90,9 @@ final class Link {
         long delay = nextReplyDelay;
         nextReplyDelay = 0;
         if (delay == 0 || !simulation.faults.areOn()) {
-            return latency();
+            long latency = latency();
+            long late = lateUntil - simulation.scheduler.now();
+            return latency == LOST || late <= 0 ? latency : Math.max(latency, late - dice.nextLong(late / 2 + 1));
         }
         partition(delay + 4 * SECONDS);
         return delay;

@@ -13,11 +13,12 @@ import io.distributedlock.spi.support.Causes;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Checks calls with {@code onOutage = RUN}, at the end of a run, when the state of the store is known. A healthy store
- * never has an outage, whatever pauses the caller. A known outage costs no waiting, and ends soon after the store is
+ * never has an outage, whatever pauses or starves the caller. A known outage costs no waiting, and ends soon after the store is
  * back.
  */
 final class OutageTrials {
@@ -43,10 +44,26 @@ final class OutageTrials {
 
     void run() {
         simulation.scheduler.runFor(2 * RECOVERY);
-        if (dice.nextBoolean()) {
-            pauseBehindAHolder();
-        } else {
-            cutOffTheStore();
+        dice.<Runnable>oneOf(List.of(this::pauseBehindAHolder, this::starve, this::cutOffTheStore))
+                .run();
+    }
+
+    /** Each call gets its free lock, however late the replies are read. */
+    private void starve() {
+        long shortage = dice.nextLong(4 * SECONDS, 20 * SECONDS);
+        simulation.history.add("", "FAULT CPU_SHORTAGE at %s, %d ms", caller.host, shortage / MILLIS);
+        caller.host.starve(shortage);
+        List<CompletableFuture<Throwable>> calls = IntStream.range(0, 4)
+                .mapToObj(i -> call(RUN, "free-" + i, dice.oneOf(0, 300, 2_000, 5_000), dice.nextBoolean()))
+                .toList();
+        simulation.scheduler.runFor(shortage + RECOVERY);
+        for (CompletableFuture<Throwable> call : calls) {
+            // A grant that is older than its lease is of no use.
+            if (!call.isDone()
+                    || (call.join() != null && !call.join().getMessage().contains("lease had expired"))) {
+                simulation.history.violation(
+                        "", "a call during a shortage of CPU time ended with %s", call.getNow(null));
+            }
         }
     }
 

@@ -70,6 +70,7 @@ final class Simulation {
         scheduler.afterEachEvent(() -> {
             safety.checkDeadlines();
             shortPauses.check();
+            instances.forEach(Instance::checkCpuShortage);
         });
         scheduler.after(SECONDS, faults::strikeAtRandom);
         if (store.hasQueue()) {

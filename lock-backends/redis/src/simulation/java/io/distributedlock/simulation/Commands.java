@@ -108,7 +108,13 @@ final class Commands implements ScriptExecutor {
     }
 
     private void replaceIfSilent(Wire wire, CompletableFuture<?> reply) {
-        if (!reply.isDone() && current == wire) {
+        if (reply.isDone() || current != wire) {
+            return;
+        }
+        long delay = host.cpuShortage().postponement(0); // as in PendingCommands; no shortage here lasts for 30 s
+        if (delay > 0) {
+            host.after(delay, () -> replaceIfSilent(wire, reply));
+        } else {
             current = null;
             host.after(GRACE, wire::close);
         }

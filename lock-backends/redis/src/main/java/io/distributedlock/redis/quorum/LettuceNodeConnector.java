@@ -4,8 +4,8 @@ import io.distributedlock.redis.internal.connection.ConnectionProvider;
 import io.distributedlock.redis.internal.connection.LazyClient;
 import io.distributedlock.redis.internal.connection.RedisAddress;
 import io.distributedlock.redis.internal.connection.SharedConnection;
+import io.distributedlock.redis.internal.connection.Timing;
 import io.distributedlock.redis.internal.server.RedisHealthCheck;
-import io.distributedlock.spi.support.Alarms;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.api.sync.RedisCommands;
@@ -24,10 +24,10 @@ final class LettuceNodeConnector implements NodeConnector {
         return made;
     });
     private final List<Node> nodes = new CopyOnWriteArrayList<>();
-    private final Alarms alarms;
+    private final Timing timing;
 
-    LettuceNodeConnector(Alarms alarms) {
-        this.alarms = alarms;
+    LettuceNodeConnector(Timing timing) {
+        this.timing = timing;
     }
 
     @Override
@@ -35,7 +35,7 @@ final class LettuceNodeConnector implements NodeConnector {
         ConnectionProvider provider = ConnectionProvider.given(client, node);
         provider.checkEach(admission);
         SharedConnection connection =
-                new SharedConnection(provider, alarms, "Redis at " + RedisAddress.of(node), false);
+                new SharedConnection(provider, timing, "Redis at " + RedisAddress.of(node), false);
         nodes.add(new Node(connection, provider));
         return new Connection(connection, RedisHealthCheck.withoutData(connection)::check);
     }

@@ -2,8 +2,11 @@ package io.distributedlock.redis.internal.connection;
 
 import io.lettuce.core.RedisChannelHandler;
 import io.lettuce.core.RedisConnectionStateListener;
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.TimeoutOptions;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.async.RedisAsyncCommands;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** Writes commands to one connection in submission order, singly or in batches. Only one thread may send at a time. */
@@ -11,6 +14,7 @@ final class CommandWriter {
 
     private final StatefulRedisConnection<String, String> connection;
     private final CrossSlotProbe crossSlot;
+    private final Duration replyTimeout;
     private volatile long lastReplyNanos = System.nanoTime();
 
     /** The last command sent, if it is a batch. It accepts more requests until the client encodes it. */
@@ -20,6 +24,20 @@ final class CommandWriter {
     CommandWriter(StatefulRedisConnection<String, String> connection, CrossSlotProbe crossSlot) {
         this.connection = connection;
         this.crossSlot = crossSlot;
+        this.replyTimeout = takeOverTimeout(connection);
+    }
+
+    /** The client's command timeout would drop a reply that is only read late, so {@link PendingCommands} applies it. */
+    private static Duration takeOverTimeout(StatefulRedisConnection<?, ?> connection) {
+        TimeoutOptions options = connection.getOptions().getTimeoutOptions();
+        Duration timeout = connection.getTimeout();
+        connection.setTimeout(RedisURI.DEFAULT_TIMEOUT_DURATION);
+        boolean applies = options.isTimeoutCommands() && options.isApplyConnectionTimeout() && !timeout.isZero();
+        return applies && timeout.compareTo(RedisTimeouts.REPLY) < 0 ? timeout : RedisTimeouts.REPLY;
+    }
+
+    Duration replyTimeout() {
+        return replyTimeout;
     }
 
     CrossSlotProbe crossSlot() {

@@ -12,6 +12,9 @@ public final class RedisTimeouts {
     /** The timeout for a reply that other servers can also give, and for replicas to acknowledge a grant. */
     public static final Duration ONE_OF_SEVERAL = Duration.ofSeconds(1);
 
+    /** How long a claim without a wait time may stay unsent in a CPU shortage: as long as its caller waits without one. */
+    public static final Duration UNSENT_CLAIM = Duration.ofSeconds(4);
+
     /** The backoff between a failure and its retry. */
     public static final Duration RETRY_BACKOFF = Duration.ofSeconds(1);
 

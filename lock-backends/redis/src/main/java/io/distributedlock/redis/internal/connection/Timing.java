@@ -1,13 +1,15 @@
 package io.distributedlock.redis.internal.connection;
 
+import io.distributedlock.internal.CpuShortage;
 import io.distributedlock.internal.Environment;
 import io.distributedlock.spi.support.Alarms;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** A backend's clock, timer and jitter. The deterministic simulation replaces their sources. */
+/** A backend's clock, timer, jitter and CPU meter. The deterministic simulation replaces their sources. */
 public final class Timing {
 
     /** Longer timeouts are capped, so that their end does not overflow. */
@@ -31,6 +33,21 @@ public final class Timing {
 
     public Alarms alarms() {
         return alarms;
+    }
+
+    public CpuShortage cpuShortage() {
+        return environment.cpuShortage();
+    }
+
+    /** Tells the action whether this JVM is short of CPU time: at once if that is known, or else after a measurement. */
+    public void whenCpuMeasured(Consumer<Boolean> action) {
+        if (cpuShortage().isRuledOut()) {
+            action.accept(false);
+        } else if (cpuShortage().isPresent()) {
+            action.accept(true);
+        } else {
+            alarms.set(CpuShortage.POLL_INTERVAL.toNanos(), () -> whenCpuMeasured(action));
+        }
     }
 
     /** Runs the action on the timer's thread, unless the future completes within the timeout. */
