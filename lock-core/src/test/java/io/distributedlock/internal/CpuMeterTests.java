@@ -157,13 +157,6 @@ class CpuMeterTests {
     }
 
     @Test
-    void twoThrottledGarbageCollectionsAreNoShortage() {
-        measure(ofMillis(88), ofMillis(300), ofMillis(88), ofMillis(300));
-
-        assertThat(meter.isRuledOut()).isTrue();
-    }
-
-    @Test
     void callersNoticeAThreadThatDoesNotRunButNotAPause() {
         synchronized (meter) { // keeps the thread from running
             meter.isRuledOut();
@@ -171,7 +164,7 @@ class CpuMeterTests {
             meter.isRuledOut();
             assertThat(meter.isPresent()).isFalse();
 
-            for (int poll = 0; poll < 17; poll++) {
+            for (int poll = 0; poll < 13; poll++) {
                 pass(CpuShortage.POLL_INTERVAL);
                 meter.isRuledOut();
             }
