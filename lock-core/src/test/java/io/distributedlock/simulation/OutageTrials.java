@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Checks calls with {@code onOutage = RUN}, at the end of a run, when the state of the store is known. A healthy store
- * never has an outage, whatever pauses or starves the caller. A known outage costs no waiting, and ends soon after the store is
- * back.
+ * never has an outage, whatever pauses or starves the caller. A known outage costs no waiting, and ends soon after
+ * the store is back.
  */
 final class OutageTrials {
 

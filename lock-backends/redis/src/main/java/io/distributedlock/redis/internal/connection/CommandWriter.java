@@ -27,7 +27,7 @@ final class CommandWriter {
         this.replyTimeout = takeOverTimeout(connection);
     }
 
-    /** The client's command timeout would drop a reply that is only read late, so {@link PendingCommands} applies it. */
+    /** The client's command timeout would drop a reply that is read late, so {@link PendingCommands} applies it. */
     private static Duration takeOverTimeout(StatefulRedisConnection<?, ?> connection) {
         TimeoutOptions options = connection.getOptions().getTimeoutOptions();
         Duration timeout = connection.getTimeout();

@@ -12,7 +12,7 @@ public final class RedisTimeouts {
     /** The timeout for a reply that other servers can also give, and for replicas to acknowledge a grant. */
     public static final Duration ONE_OF_SEVERAL = Duration.ofSeconds(1);
 
-    /** How long a claim without a wait time may stay unsent in a CPU shortage: as long as its caller waits without one. */
+    /** How long a claim without a wait time may stay unsent in a CPU shortage: its caller's wait at other times. */
     public static final Duration UNSENT_CLAIM = Duration.ofSeconds(4);
 
     /** The backoff between a failure and its retry. */

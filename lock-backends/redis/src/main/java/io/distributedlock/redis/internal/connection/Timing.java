@@ -39,7 +39,7 @@ public final class Timing {
         return environment.cpuShortage();
     }
 
-    /** Tells the action whether this JVM is short of CPU time: at once if that is known, or else after a measurement. */
+    /** Tells the action whether this JVM is short of CPU time: at once if that is known, or after a measurement. */
     public void whenCpuMeasured(Consumer<Boolean> action) {
         if (cpuShortage().isRuledOut()) {
             action.accept(false);
