@@ -103,6 +103,28 @@ class RefusalTests {
         @RegisterExtension
         static final PostgresServerExtension postgres = PostgresServerExtension.own();
 
+        /** As after {@code pg_restore --clean}, which cannot add the key to a table with duplicate rows. */
+        @Test
+        void tableWithoutItsKeyRefusesNewNamesUntilTheAdvisedRepair() throws Exception {
+            try (Client client = Client.of(database())) {
+                client.release(client.acquire("old"));
+                database().execute("alter table %1$s drop constraint %1$s_pkey".formatted(TestDatabase.TABLE));
+                database().execute("insert into %1$s select * from %1$s".formatted(TestDatabase.TABLE));
+
+                assertThatThrownBy(() -> client.tryAcquire("new")).hasMessageContaining("has no primary key");
+                String message = assertThatThrownBy(client::check)
+                        .hasMessageContaining("has no primary key")
+                        .actual()
+                        .getMessage();
+                database().execute(message.split("repair it with: ", 2)[1]);
+
+                assertThat(client.check().findings()).isEmpty();
+                assertThat(client.tryAcquire("new")).isPresent();
+                assertThat(client.tryAcquire("old")).isPresent();
+                assertThat(client.tryAcquire("old")).isEmpty();
+            }
+        }
+
         @Override
         TestDatabase database() {
             return new TestDatabase(postgres.url());
