@@ -29,6 +29,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -116,6 +117,19 @@ class LateLockTests {
             assertThat(output)
                     .containsOnlyOnce("Stock.requiresNew()" + SUSPENDED)
                     .containsOnlyOnce("Stock.notSupported()" + SUSPENDED);
+        });
+    }
+
+    /** Spring Kafka's transaction manager is configured in this way. */
+    @Test
+    void transactionWithoutSynchronizationGetsNoWarning(CapturedOutput output) {
+        application.run(context -> {
+            context.getBean(AbstractPlatformTransactionManager.class)
+                    .setTransactionSynchronization(AbstractPlatformTransactionManager.SYNCHRONIZATION_NEVER);
+
+            context.getBean(Checkout.class).inTransaction(context.getBean(Stock.class)::first);
+
+            assertThat(output).doesNotContain("Stock.first()");
         });
     }
 

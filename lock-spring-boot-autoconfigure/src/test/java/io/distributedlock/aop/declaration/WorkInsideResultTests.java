@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
+import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,6 +66,10 @@ class WorkInsideResultTests {
         public CompletableFuture<?>[] array() {
             return new CompletableFuture<?>[0];
         }
+
+        public StreamObserver<String> upload(StreamObserver<String> replies) {
+            return replies;
+        }
     }
 
     @Test
@@ -73,8 +78,9 @@ class WorkInsideResultTests {
 
         assertThat(log.getAll().lines().filter(line -> line.contains(WARNING)))
                 .allMatch(line -> line.contains("write to the HttpServletResponse"))
-                .map(line -> line.replaceAll(".*\\.(\\w+)\\(\\).*", "$1"))
-                .containsExactlyInAnyOrder("inherited", "download", "events", "nested", "rows", "tasks", "array");
+                .map(line -> line.replaceAll(".*\\.(\\w+)\\(\\w*\\).*", "$1"))
+                .containsExactlyInAnyOrder(
+                        "inherited", "download", "events", "nested", "rows", "tasks", "array", "upload");
     }
 
     @DistributedLock("a")
@@ -102,6 +108,8 @@ class WorkInsideResultTests {
         public Flux<byte[]> bytes() {
             return Flux.empty();
         }
+
+        public void unary(String request, StreamObserver<String> replies) {}
     }
 
     public static class Absent {}
