@@ -150,6 +150,12 @@ class LockInterceptorTests {
         public List<String> skus(List<Integer> skus, Object all) {
             return held();
         }
+
+        @DistributedLock("order:#{#order}")
+        @DistributedLock(name = "coupon:#{#ids}", condition = "!#ids.isEmpty()")
+        public List<String> checkout(int order, List<Integer> ids) {
+            return held();
+        }
     }
 
     @Test
@@ -190,6 +196,15 @@ class LockInterceptorTests {
                     .isThrownBy(() -> bean.skus(null, "yes"))
                     .withMessageContaining("its condition '#all' must be true or false");
             assertThatIllegalArgumentException().isThrownBy(() -> bean.skus(null, null));
+        });
+    }
+
+    @Test
+    void conditionOnAnAnnotationOfItsOwnAllowsAnEmptyCollection() {
+        Locking.application(Keys.class).run(context -> {
+            Keys bean = context.getBean(Keys.class);
+            assertThat(bean.checkout(1, List.of())).containsExactly("order:1");
+            assertThat(bean.checkout(1, List.of(2))).containsExactly("coupon:2", "order:1");
         });
     }
 
