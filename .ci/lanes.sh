@@ -176,7 +176,8 @@ lane_spring-boot() {
 
   small=LinkTests,SmokeApplicationTests
   full=$small,StarterTests,StoreTests,FeatureTests,TwoInstancesTests,JdbcSliceTests,WebMvcSliceTests,TestLocksTests
-  full+=,RedissonSettingsTests,RollingMigrationTests,FromRedissonTests,MovedShopTests,UnusualBeansTests,ListenerRecipeTests
+  full+=,RedissonSettingsTests,RollingMigrationTests,FromRedissonTests,MovedShopTests,UnusualBeansTests
+  full+=,KafkaRecipeTests,JmsRecipeTests
   full+=,ForeignPropertyTests,NextRequestTests,TomcatHolderTests,JettyHolderTests,DoubleClickTests,ReadmeTests
   boot3=$full,AloneTests,CoroutineAloneTests,AlwaysLockedTests,CoroutineAlwaysLockedTests,DestroyedJobTests
   if $all; then aot=(-Paot); boot3+=,DifferentialTests; else aot=(); fi

@@ -33,7 +33,7 @@ class DocumentedCodeTests {
                     "lock-spring-boot-autoconfigure/src/test",
                     "lock-spring-boot-test/src/test",
                     "verification/smoke/migration/src/test",
-                    "verification/smoke/kafka/src/test",
+                    "verification/smoke/brokers/src/test",
                     "verification/smoke/webflux/src/test",
                     "verification/smoke/native/src")
             .map(sources -> Path.of("..", sources))
