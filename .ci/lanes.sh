@@ -159,7 +159,7 @@ lane_jdk25() {
 }
 
 lane_spring-boot() {
-  published=(-Dmaven.test.skip -pl '!sample-app,!verification/benchmarks')
+  published=(-Dmaven.test.skip -pl '!sample-app,!verification/benchmarks,!verification/project-checks')
   if $all; then
     step "Jars, sources, Javadoc and SBOM as for a release; two builds give the same jars"
     release=("${published[@]}" -Prelease)

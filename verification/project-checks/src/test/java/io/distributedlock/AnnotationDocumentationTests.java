@@ -1,5 +1,6 @@
-package io.distributedlock.autoconfigure;
+package io.distributedlock;
 
+import io.distributedlock.autoconfigure.LockProperties;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.distributedlock.annotation.DistributedLock;
@@ -21,7 +22,7 @@ import org.springframework.util.ObjectUtils;
 /** Compares the tables in docs/annotations.md with the attributes of the annotations. */
 class AnnotationDocumentationTests {
 
-    private static final Path PAGE = Path.of("../docs/annotations.md");
+    private static final Path PAGE = Path.of("../../docs/annotations.md");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `\\w+` \\| [^|]* \\|(?= \\S)");
 
     private static String attributeAndDefault(Method attribute) {

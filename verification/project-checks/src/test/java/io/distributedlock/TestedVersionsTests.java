@@ -20,7 +20,7 @@ class TestedVersionsTests {
         String jar = type.getProtectionDomain().getCodeSource().getLocation().getPath();
         String version = jar.replaceFirst(".*-(\\d+\\.\\d+)\\.[^/]*jar$", "$1");
 
-        assertThat(Files.readAllLines(Path.of("../docs/backends.md")))
+        assertThat(Files.readAllLines(Path.of("../../docs/backends.md")))
                 .anyMatch(row -> row.startsWith("| " + store + " |") && row.endsWith("| " + version + " |"));
     }
 }

@@ -1,4 +1,4 @@
-package io.distributedlock.recipes;
+package io.distributedlock;
 
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
@@ -36,20 +36,20 @@ class DocumentedCodeTests {
                     "verification/smoke/brokers/src/test",
                     "verification/smoke/webflux/src/test",
                     "verification/smoke/native/src")
-            .map(sources -> Path.of("..", sources))
+            .map(sources -> Path.of("../..", sources))
             .flatMap(tests -> Stream.concat(files(tests, ".java"), files(tests, ".kt")))
             .map(DocumentedCodeTests::read)
             .toList();
 
     private final Set<String> types = Stream.of(
                     "lock-core", "lock-testkit", "lock-spring-boot-autoconfigure", "lock-spring-boot-test")
-            .flatMap(module -> files(Path.of("..", module, "src/main"), ".java"))
+            .flatMap(module -> files(Path.of("../..", module, "src/main"), ".java"))
             .map(file ->
                     file.toString().replaceAll(".*java.(io.*)\\.java", "$1").replaceAll("[/\\\\]", "."))
             .collect(toSet());
 
     static Stream<Path> pages() {
-        return Stream.concat(Stream.of(Path.of("../README.md")), files(Path.of("../docs"), ".md"));
+        return Stream.concat(Stream.of(Path.of("../../README.md")), files(Path.of("../../docs"), ".md"));
     }
 
     @ParameterizedTest

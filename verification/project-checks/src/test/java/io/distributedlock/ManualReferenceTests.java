@@ -1,4 +1,4 @@
-package io.distributedlock.recipes;
+package io.distributedlock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,11 +19,11 @@ class ManualReferenceTests {
 
     @Test
     void sectionsThatMessagesNameExist() throws IOException {
-        List<List<String>> pages = read("../docs", ".md").stream()
+        List<List<String>> pages = read("../../docs", ".md").stream()
                 .map(page -> page.lines().toList())
                 .toList();
         List<MatchResult> references = new ArrayList<>();
-        for (String sources : List.of("src/main", "../lock-core/src/main", "../lock-backends/redis/src/main")) {
+        for (String sources : List.of("../../lock-spring-boot-autoconfigure/src/main", "../../lock-core/src/main", "../../lock-backends/redis/src/main")) {
             read(sources, ".java")
                     .forEach(source -> REFERENCE.matcher(source).results().forEach(references::add));
         }

@@ -1,4 +1,4 @@
-package io.distributedlock.recipes;
+package io.distributedlock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,7 +21,7 @@ class DocumentedCommandsTests {
     private static final Pattern QUOTED = Pattern.compile("\"[^\"`!]*\"|'[^']*'");
 
     static Stream<Path> pages() {
-        return Stream.concat(DocumentedCodeTests.pages(), Stream.of(Path.of("../CONTRIBUTING.md")));
+        return Stream.concat(DocumentedCodeTests.pages(), Stream.of(Path.of("../../CONTRIBUTING.md")));
     }
 
     @ParameterizedTest

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Follows the links from README.md as a reader would. */
 class DocumentationLinksTests {
 
-    private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
+    private static final Path PROJECT = Path.of("../..").toAbsolutePath().normalize();
     private static final Pattern CODE = Pattern.compile("```.*?```|`[^`\n]*`|<!--.*?-->", Pattern.DOTALL);
     private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
     private static final Pattern HEADING = Pattern.compile("^#+ (.+)$", Pattern.MULTILINE);

@@ -14,8 +14,8 @@ class WorkflowTests {
 
     @Test
     void workflowHasAJobForEachLane() throws IOException {
-        String script = Files.readString(Path.of("../.ci/lanes.sh"));
-        String workflow = Files.readString(Path.of("../.github/workflows/build.yml"));
+        String script = Files.readString(Path.of("../../.ci/lanes.sh"));
+        String workflow = Files.readString(Path.of("../../.github/workflows/build.yml"));
         String listed = first("^lanes=\\((.*)\\)", script)
                 .replace("\"${lanes_with_servers[@]}\"", first("^lanes_with_servers=\\((.*)\\)", script));
         List<String> defined = all("^lane_([\\w-]+)\\(\\)", script);
