@@ -22,6 +22,7 @@ final class Instance {
     final AskingBackend backend;
     final SimulatedEngine engine;
     final SimulatedCandidate candidate;
+    final Duration leaseTime;
     private final Simulation simulation;
     private final Overload overload;
     private final List<Caller> callers = new ArrayList<>();
@@ -33,9 +34,10 @@ final class Instance {
         this.host = new Host(name, simulation);
         this.backend = simulation.store.connect(host);
         this.overload = new Overload(new WithoutHealthCheck(backend), host, simulation);
+        this.leaseTime = Duration.ofSeconds(dice.oneOf(3, 15));
         LockEngineBuilder settings = LockEngine.builder(simulation.positions.observe(overload))
                 .instance(name)
-                .leaseTime(Duration.ofSeconds(dice.oneOf(3, 15)))
+                .leaseTime(leaseTime)
                 .lockDelay(simulation.scenario.lockDelay())
                 .localHandOffs((int) dice.oneOf(0, 2, 64))
                 .localHandOffTime(Duration.ofMillis(dice.oneOf(10, 500)));

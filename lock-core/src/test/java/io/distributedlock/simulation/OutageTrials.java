@@ -48,19 +48,20 @@ final class OutageTrials {
                 .run();
     }
 
-    /** Each call gets its free lock, however late the replies are read. */
+    /** Each call gets its free lock, however late the replies are read, unless the lease has expired by then. */
     private void starve() {
         long shortage = dice.nextLong(4 * SECONDS, 20 * SECONDS);
         simulation.history.add("", "FAULT CPU_SHORTAGE at %s, %d ms", caller.host, shortage / MILLIS);
         caller.host.starve(shortage);
+        long expiry = simulation.scheduler.now() + caller.leaseTime.toNanos() / 2; // less the largest margin
         List<CompletableFuture<Throwable>> calls = IntStream.range(0, 4)
-                .mapToObj(i -> call(RUN, "free-" + i, dice.oneOf(0, 300, 2_000, 5_000), dice.nextBoolean()))
+                .mapToObj(i -> call(RUN, "free-" + i, dice.oneOf(0, 300, 2_000, 5_000), dice.nextBoolean())
+                        .thenApply(
+                                failure -> isExpiry(failure) && simulation.scheduler.now() >= expiry ? null : failure))
                 .toList();
         simulation.scheduler.runFor(shortage + RECOVERY);
         for (CompletableFuture<Throwable> call : calls) {
-            // A grant that is older than its lease is of no use.
-            if (!call.isDone()
-                    || (call.join() != null && !call.join().getMessage().contains("lease had expired"))) {
+            if (!call.isDone() || call.join() != null) {
                 simulation.history.violation(
                         "", "a call during a shortage of CPU time ended with %s", call.getNow(null));
             }
@@ -127,6 +128,13 @@ final class OutageTrials {
 
     private static LockRequest request(String name, long waitMillis) {
         return LockRequest.of(name).template("trial").waitTime(Duration.ofMillis(waitMillis));
+    }
+
+    /** The lease expired before the grant was read, or before the rest of its group was granted. */
+    private static boolean isExpiry(Throwable failure) {
+        return failure != null
+                && !isOutage(failure)
+                && failure.getMessage().matches(".*(lease had expired|lost \\(EXPIRED\\)).*");
     }
 
     private static boolean isOutage(Throwable failure) {
