@@ -24,7 +24,7 @@ other_packages=(etcd mongodb jdbc fencing/jdbc faults)
 
 slow_tests_in() { # PACKAGE...
   step "Slow tests in: $*"
-  build "${slow[@]}" test "${slow_profiles[@]}" -Dtests.integrations=integrations -am -pl lock-spring-boot-autoconfigure \
+  build "${slow[@]}" test "${slow_profiles[@]}" -Dtests.integrations=integrations -am -pl verification/integration-tests \
     -Dsurefire.includes="$(printf 'io/distributedlock/%s/**/*Test*.java,' "$@")"
 }
 
@@ -87,7 +87,7 @@ lane_simulations() {
 
 lane_starvation() {
   step "An instance that is short of CPU time"
-  build "${slow[@]}" test -am -pl lock-spring-boot-autoconfigure -Dtest=StarvedInstanceTests
+  build "${slow[@]}" test -am -pl verification/integration-tests -Dtest=StarvedInstanceTests
   expect_tests $journal StarvedInstanceTests
 }
 
@@ -149,7 +149,7 @@ lane_jdk25() {
     step "The engine on each store, jobs and shutdown with JDK 25, including virtual threads"
     on_virtual_threads='*LockManager*,ScheduledJobTests,TaskShutdownTests,OverlapTests'
     JAVA_HOME=$jdk25 build "${slow[@]}" test -Ptiming -Dtests.plain='!(faults | stores | topologies)' \
-      -Dtest="$on_virtual_threads" -pl lock-spring-boot-autoconfigure -am
+      -Dtest="$on_virtual_threads" -pl verification/integration-tests -am
     expect_tests $journal "$on_virtual_threads"
     if $all; then
       step "The tests of the core with JDK 25"
@@ -159,7 +159,7 @@ lane_jdk25() {
 }
 
 lane_spring-boot() {
-  published=(-Dmaven.test.skip -pl '!sample-app,!verification/benchmarks,!verification/project-checks')
+  published=(-Dmaven.test.skip -pl '!sample-app,!verification/benchmarks,!verification/integration-tests,!verification/project-checks')
   if $all; then
     step "Jars, sources, Javadoc and SBOM as for a release; two builds give the same jars"
     release=("${published[@]}" -Prelease)

@@ -1,10 +1,10 @@
 package io.distributedlock;
 
-import io.distributedlock.autoconfigure.LockProperties;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.ScheduledLock;
+import io.distributedlock.autoconfigure.LockProperties;
 import java.io.IOException;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;

@@ -30,8 +30,10 @@ class DocumentedCodeTests {
     private static final Pattern JAVA = Pattern.compile("```(?:java|kotlin)\n(.*?)```", Pattern.DOTALL);
 
     private final List<String> code = Stream.of(
+                    "lock-spring-boot-autoconfigure/src/fixtures",
                     "lock-spring-boot-autoconfigure/src/test",
                     "lock-spring-boot-test/src/test",
+                    "verification/integration-tests/src/test",
                     "verification/smoke/migration/src/test",
                     "verification/smoke/brokers/src/test",
                     "verification/smoke/webflux/src/test",

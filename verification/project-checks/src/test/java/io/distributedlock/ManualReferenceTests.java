@@ -23,7 +23,10 @@ class ManualReferenceTests {
                 .map(page -> page.lines().toList())
                 .toList();
         List<MatchResult> references = new ArrayList<>();
-        for (String sources : List.of("../../lock-spring-boot-autoconfigure/src/main", "../../lock-core/src/main", "../../lock-backends/redis/src/main")) {
+        for (String sources : List.of(
+                "../../lock-spring-boot-autoconfigure/src/main",
+                "../../lock-core/src/main",
+                "../../lock-backends/redis/src/main")) {
             read(sources, ".java")
                     .forEach(source -> REFERENCE.matcher(source).results().forEach(references::add));
         }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.distributedlock.job.JobRecord;
-import io.distributedlock.job.Missed;
 import io.distributedlock.job.JobRecord.Outcome;
+import io.distributedlock.job.Missed;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Random;

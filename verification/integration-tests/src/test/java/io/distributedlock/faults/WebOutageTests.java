@@ -189,7 +189,7 @@ class WebOutageTests {
                         "--management.endpoint.health.probes.enabled=true",
                         "--management.health.db.enabled=false", // Spring Boot's own check logs a stack trace for each
                         // failure
-                        "--spring.autoconfigure.exclude=org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration,org.springframework.boot.mongodb.autoconfigure.MongoAutoConfiguration",
+                        "--spring.autoconfigure.exclude=org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration",
                         "--lock.backend=" + backend,
                         backend.equals("redis") ? "--lock.redis.url=" + url : "--spring.datasource.url=" + url,
                         "--lock.jdbc.initialize-schema=always");

@@ -1,4 +1,4 @@
-package io.distributedlock.aop
+package io.distributedlock.spring7
 
 import io.distributedlock.alone.Attempts
 import io.distributedlock.alone.CoroutineAlwaysLockedTests.Plain

@@ -20,7 +20,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
-import org.springframework.boot.mongodb.autoconfigure.MongoAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -42,7 +41,7 @@ class DownloadRecipeTests {
         }
     }
 
-    @EnableAutoConfiguration(exclude = {MongoAutoConfiguration.class, DataRedisAutoConfiguration.class})
+    @EnableAutoConfiguration(exclude = DataRedisAutoConfiguration.class)
     @Import(Rows.class)
     @RestController
     static class Exports {

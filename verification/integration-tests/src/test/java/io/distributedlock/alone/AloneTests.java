@@ -27,7 +27,7 @@ class AloneTests extends AloneTable {
     @Test
     void manualListsExactlyTheAcceptedDifferences() throws IOException {
         String page =
-                Files.readString(Path.of(System.getProperty("docs", "../docs"), "what-the-annotation-changes.md"));
+                Files.readString(Path.of(System.getProperty("docs", "../../docs"), "what-the-annotation-changes.md"));
 
         assertThat(Pattern.compile("(?m)^\\*\\*(.*?)\\.\\*\\*")
                         .matcher(page)

@@ -36,8 +36,7 @@ final class StartingProcess {
     @EnableAutoConfiguration(
             excludeName = {
                 "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
-                "org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration",
-                "org.springframework.boot.mongodb.autoconfigure.MongoAutoConfiguration"
+                "org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration"
             })
     @EnableScheduling
     @Import({Job.class, Caller.class})

@@ -11,7 +11,7 @@ import org.springframework.security.access.prepost.PreAuthorize
 import org.springframework.transaction.annotation.Transactional
 import org.springframework.util.ClassUtils
 
-private const val SPRING_7 = "io.distributedlock.aop.RetryableCoroutines"
+private const val SPRING_7 = "io.distributedlock.spring7.RetryableCoroutines"
 
 /** The table for suspend functions and flows. Each bean is named after its [Outer] advice. */
 @Tag("integrations")

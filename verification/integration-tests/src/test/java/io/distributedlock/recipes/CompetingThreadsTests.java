@@ -41,7 +41,7 @@ class CompetingThreadsTests {
 
     @Test
     void eachThreadGetsACoupon() throws IOException {
-        String page = Files.readString(Path.of("../docs/testing.md"));
+        String page = Files.readString(Path.of("../../docs/testing.md"));
         String[] settings = page.split("```(properties)?", 3)[1].strip().split("\\R");
         ExecutorService threads = Executors.newFixedThreadPool(THREADS);
         CyclicBarrier start = new CyclicBarrier(THREADS);

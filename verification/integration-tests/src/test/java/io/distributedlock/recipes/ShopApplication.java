@@ -1,0 +1,6 @@
+package io.distributedlock.recipes;
+
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+@SpringBootApplication
+class ShopApplication {}
