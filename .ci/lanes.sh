@@ -24,7 +24,7 @@ other_packages=(etcd mongodb jdbc fencing/jdbc faults)
 
 slow_tests_in() { # PACKAGE...
   step "Slow tests in: $*"
-  build "${slow[@]}" test "${slow_profiles[@]}" -Dtests.integrations=integrations -am -pl verification/integration-tests \
+  build "${slow[@]}" test "${slow_tests[@]}" -am -pl verification/integration-tests \
     -Dsurefire.includes="$(printf 'io/distributedlock/%s/**/*Test*.java,' "$@")"
 }
 
@@ -82,7 +82,7 @@ lane_simulations() {
   simulate lock-spring-boot-autoconfigure JobSimulationTests 200
 
   step "Interleavings of the engine's threads (Lincheck)"
-  build test -Pcompiled,interleavings -pl lock-core "${selection[@]}"
+  build test -Pcompiled,interleavings -pl lock-core "${nightly[@]}"
 }
 
 lane_starvation() {
@@ -124,7 +124,7 @@ lane_faults() {
 
 lane_applications() {
   step "Slow tests of applications, and the released version's programs and settings"
-  build "${slow[@]}" verify "${slow_profiles[@]}" -Pintegrations \
+  build "${slow[@]}" verify "${slow_tests[@]}" -Pintegrations \
     -Dsurefire.excludes="$(printf 'io/distributedlock/%s/**,' "${core_packages[@]}" "${other_packages[@]}")"'**/*$*'
   expect_tests $journal ReleasedProgramTests,CorrectnessWithJpaTests,CoroutineTests,OverlapTests,AloneTests,CoroutineAloneTests
   expect_tests $journal AlwaysLockedTests,CoroutineAlwaysLockedTests,OpenTelemetryAgentTests
@@ -148,7 +148,7 @@ lane_jdk25() {
   if ! does_without JDK-25; then
     step "The engine on each store, jobs and shutdown with JDK 25, including virtual threads"
     on_virtual_threads='*LockManager*,ScheduledJobTests,TaskShutdownTests,OverlapTests'
-    JAVA_HOME=$jdk25 build "${slow[@]}" test -Ptiming -Dtests.plain='!(faults | stores | topologies)' \
+    JAVA_HOME=$jdk25 build "${slow[@]}" test -Dgroups='!stores & !topologies & (!faults | timing)' \
       -Dtest="$on_virtual_threads" -pl verification/integration-tests -am
     expect_tests $journal "$on_virtual_threads"
     if $all; then

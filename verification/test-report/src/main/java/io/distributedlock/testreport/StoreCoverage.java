@@ -50,7 +50,7 @@ enum StoreCoverage {
         lines.addAll(rows);
         lines.add(
                 "To test the rest, put redis-server, etcd, mongod, postgres, pgbouncer, pgpool, mysqld and mariadbd on the PATH:");
-        lines.add("  ./mvnw verify \"-Pfaults,stores,topologies,timing\"");
+        lines.add("  ./mvnw verify \"-Dgroups=faults,stores,topologies,timing\"");
         return lines;
     }
 
