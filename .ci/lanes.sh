@@ -38,6 +38,14 @@ lane_verify() {
   launcher=
   expect_no_installed_server $journal
   expect_tests_of_each_store $journal
+
+  step "A misspelled test name fails the build"
+  for module in lock-core lock-testkit; do
+    if build test -Pcompiled -am -pl $module -Dtest=Misspelled > "$work/misspelled.log"; then
+      fail "-Dtest=Misspelled has passed in $module."
+    fi
+    grep -q 'test.*Misspelled' "$work/misspelled.log"
+  done
 }
 
 lane_lint() {

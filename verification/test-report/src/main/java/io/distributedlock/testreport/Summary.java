@@ -22,15 +22,25 @@ final class Summary {
 
     private static final int COLUMNS = 120;
 
+    /** The exit status if {@code -Dtest} has selected no test in any module. */
+    static final int NO_TEST = 3;
+
     private Summary() {}
 
     /**
-     * @param arguments the root of the project, when the build started (epoch ms), and whether it ran all fast tests
+     * @param arguments the root of the project, when the build started (epoch ms), whether it ran all fast tests, and
+     *     the value of {@code -Dtest} or an empty string
      */
     @SuppressWarnings("SystemOut") // the summary is console output
     public static void main(String[] arguments) throws IOException {
-        lines(Path.of(arguments[0]), Long.parseLong(arguments[1]), Boolean.parseBoolean(arguments[2]))
-                .forEach(System.out::println);
+        List<String> lines =
+                lines(Path.of(arguments[0]), Long.parseLong(arguments[1]), Boolean.parseBoolean(arguments[2]));
+        lines.forEach(System.out::println);
+        if (lines.isEmpty() && !arguments[3].isEmpty()) { // not even a skipped class
+            System.out.println("FAILED: no test has run for -Dtest=" + arguments[3]
+                    + ". Check its name, module and tags. A Kotlin test needs -Pintegrations.");
+            System.exit(NO_TEST);
+        }
     }
 
     static List<String> lines(Path root, long startMillis, boolean allFastTests) throws IOException {

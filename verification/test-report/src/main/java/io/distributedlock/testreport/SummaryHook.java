@@ -31,7 +31,8 @@ public final class SummaryHook {
                 .toURI());
         boolean allFastTests = arguments[1].startsWith("!") && System.getProperty("test") == null;
         long startMillis = ManagementFactory.getRuntimeMXBean().getStartTime();
-        if (allFastTests && !Boolean.parseBoolean(arguments[2]) && !Boolean.parseBoolean(arguments[3])) {
+        boolean skips = Boolean.parseBoolean(arguments[2]) || Boolean.parseBoolean(arguments[3]);
+        if (allFastTests && !skips) {
             Progress.start(Path.of(arguments[0]), startMillis);
         }
         // A separate process, because Maven has closed this class loader by then.
@@ -43,15 +44,16 @@ public final class SummaryHook {
                         Summary.class.getName(),
                         arguments[0],
                         Long.toString(startMillis),
-                        Boolean.toString(allFastTests))
+                        Boolean.toString(allFastTests),
+                        skips ? "" : System.getProperty("test", ""))
                 .inheritIO();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> run(summary, classes), "test-summary"));
     }
 
     private static void run(ProcessBuilder summary, Path classes) {
         try {
-            if (Files.exists(classes)) {
-                summary.start().onExit().join();
+            if (Files.exists(classes) && summary.start().onExit().join().exitValue() == Summary.NO_TEST) {
+                Runtime.getRuntime().halt(1); // Maven has already chosen its exit status
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
