@@ -10,6 +10,7 @@ import io.distributedlock.annotation.OnLoss;
 import io.distributedlock.annotation.OnOutage;
 import java.lang.reflect.Method;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -61,18 +62,27 @@ class GroupAttributeTests {
         void maxHoldTime();
     }
 
-    static Stream<Method> groups() {
-        return Stream.of(Groups.class.getMethods());
+    /** The attributes in which the annotations of one method may differ. */
+    private static final Set<String> OF_EACH_LOCK =
+            Set.of("value", "name", "mode", "permits", "leaseTime", "condition");
+
+    /** A new attribute fails the test until it has a method in {@link Groups}, or is listed above. */
+    static Stream<String> attributes() {
+        return Stream.of(DistributedLock.class.getDeclaredMethods())
+                .map(Method::getName)
+                .filter(attribute -> !OF_EACH_LOCK.contains(attribute))
+                .sorted();
     }
 
     @ParameterizedTest
-    @MethodSource("groups")
-    void differenceIsRejected(Method group) {
+    @MethodSource("attributes")
+    void differenceIsRejected(String attribute) throws NoSuchMethodException {
+        Method group = Groups.class.getMethod(attribute);
         DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
         LockedMethods methods = new LockedMethods(beans, new LockManagers(beans, Map.of()));
 
         assertThatExceptionOfType(InvalidLockException.class)
                 .isThrownBy(() -> methods.find(group, Groups.class))
-                .withMessageContaining("differ in %s: ", group.getName());
+                .withMessageContaining("differ in %s: ", attribute);
     }
 }
