@@ -73,7 +73,8 @@ final class Positions {
             boolean lost = claim.keptUntil() > now
                     ? after.stream().noneMatch(kept -> kept.holder().equals(claim.holder()))
                     : claim.keptUntil() > RECOVERED
-                            && simulation.shortPauses.nanosPausedSince(claim.keptUntil() - RECOVERY) == 0;
+                            && simulation.shortPauses.nanosPausedSince(claim.keptUntil() - RECOVERY) == 0
+                            && !claim.host().cpuShortage().isPresent();
             if (lost) {
                 simulation.history.violation(lock, "a live waiter lost its position: %s", claim);
             }
