@@ -116,7 +116,7 @@ class RefusalTests {
                         .hasMessageContaining("has no primary key")
                         .actual()
                         .getMessage();
-                database().execute(message.split("repair it with: ", 2)[1]);
+                database().execute(message.split("\"", 3)[1]);
 
                 assertThat(client.check().findings()).isEmpty();
                 assertThat(client.tryAcquire("new")).isPresent();
