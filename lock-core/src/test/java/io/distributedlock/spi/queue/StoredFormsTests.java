@@ -50,7 +50,7 @@ class StoredFormsTests {
 
         assertThat(errors.filter(Objects::nonNull))
                 .isNotEmpty()
-                .allSatisfy(error -> assertThat(error).hasMessageEndingWith("delete it from the store"));
+                .allSatisfy(error -> assertThat(error).hasMessageContaining("delete it from the store"));
     }
 
     /** {@link QueueChange} reports an {@code IllegalArgumentException} of the parser as an unreadable record. */

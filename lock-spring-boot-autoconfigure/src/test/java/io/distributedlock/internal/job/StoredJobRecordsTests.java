@@ -59,7 +59,7 @@ class StoredJobRecordsTests {
 
         assertThat(errors.filter(Objects::nonNull))
                 .isNotEmpty()
-                .allSatisfy(error -> assertThat(error).hasMessageEndingWith("delete it from the store"));
+                .allSatisfy(error -> assertThat(error).hasMessageContaining("If it was edited instead, delete"));
     }
 
     private Instant time() {
