@@ -36,6 +36,12 @@ class SimulationTests {
         SEEDS.check(20);
     }
 
+    /** Its first round failed with an expired grant, and the second met a claim that the first had left behind. */
+    @Test
+    void groupIsNotRefusedByItsOwnClaimDuringACpuShortage() {
+        assertThat(Simulation.run(1394001263).history.report()).isEmpty();
+    }
+
     @Test
     void theSameSeedGivesTheSameRun() {
         LongStream.range(0, 10).forEach(SEEDS::checkIsRepeatable);
