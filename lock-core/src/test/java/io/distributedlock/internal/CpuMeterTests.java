@@ -180,6 +180,7 @@ class CpuMeterTests {
         measure();
 
         assertThat(meter.isRuledOut()).isTrue();
+        assertThat(meter.wasPresentSince(now.get())).isFalse();
     }
 
     @Test
