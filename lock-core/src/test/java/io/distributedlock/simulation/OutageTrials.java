@@ -53,7 +53,8 @@ final class OutageTrials {
         long shortage = dice.nextLong(4 * SECONDS, 20 * SECONDS);
         simulation.history.add("", "FAULT CPU_SHORTAGE at %s, %d ms", caller.host, shortage / MILLIS);
         caller.host.starve(shortage);
-        long expiry = simulation.scheduler.now() + caller.leaseTime.toNanos() / 2; // less the largest margin
+        long lease = simulation.store.grantedNanos(caller.leaseTime.toNanos());
+        long expiry = simulation.scheduler.now() + lease / 2; // less the largest margin
         List<CompletableFuture<Throwable>> calls = IntStream.range(0, 4)
                 .mapToObj(i -> call(RUN, "free-" + i, dice.oneOf(0, 300, 2_000, 5_000), dice.nextBoolean())
                         .thenApply(
