@@ -121,7 +121,9 @@ final class LocalZooKeeper implements AutoCloseable {
         this.full = full;
     }
 
+    /** Ends a session, and drops the requests that its pause holds back. */
     void endSession(long session) {
+        pauses.remove(session);
         server.closeSession(session);
     }
 

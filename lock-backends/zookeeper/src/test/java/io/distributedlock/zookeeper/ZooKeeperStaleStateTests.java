@@ -8,6 +8,9 @@ import static io.distributedlock.zookeeper.BackendCalls.release;
 import static io.distributedlock.zookeeper.BackendCalls.waitingClaim;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.distributedlock.Lease;
+import io.distributedlock.LockRequest;
+import io.distributedlock.engine.LockEngine;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
 import io.distributedlock.spi.Renewal;
@@ -100,6 +103,67 @@ class ZooKeeperStaleStateTests {
         grant(two, claim);
 
         assertThat(requests).containsSubsequence("delete", "getChildren2");
+    }
+
+    @Test
+    void aRepeatedClaimWhoseNodeWasDeletedHasNothingToHandOff() throws Exception {
+        LockClaim repeated = grant(one, waitingClaim(LOCK)).claim();
+        get(two.forceRelease(LOCK));
+        LockClaim holder = grant(two, claim(LOCK)).claim();
+        var unused = one.acquire(repeated);
+        CompletableFuture<Optional<LockGrant>> next = waitAsSecond();
+
+        boolean hadTheLock = release(one, repeated);
+
+        assertWaitsFor(holder, next);
+        assertThat(hadTheLock).isFalse();
+    }
+
+    /** A minHoldTime makes the engine renew the grant before the work starts, and repeat the claim if that fails. */
+    @Test
+    void aCallWhoseSessionEndsRightAfterItsGrantHasNothingToHandOff() throws Exception {
+        try (LockEngine engine = LockEngine.builder(one).build()) {
+            engine.inspect(LOCK);
+            PausedSession pause = server.pause(one.session(), "create2", LocalZooKeeper.CONFIRM);
+            CompletableFuture<Lease> call = engine.acquireAsync(LockRequest.of(LOCK)
+                    .leaseTime(SESSION)
+                    .waitTime(Duration.ofMinutes(1))
+                    .minHoldTime(Duration.ofSeconds(1)));
+            pause.awaitPause();
+            LockClaim holder = waitingClaim(LOCK);
+            CompletableFuture<Optional<LockGrant>> holding = two.acquire(holder);
+            await().until(() -> get(two.inspect(LOCK)).waiters().size() == 1);
+            server.endSession(one.session());
+            assertThat(get(holding)).isPresent();
+            CompletableFuture<Optional<LockGrant>> next = waitAsSecond();
+
+            call.cancel(false);
+
+            assertWaitsFor(holder, next);
+        }
+    }
+
+    /** Queues a claim behind one waiter, and returns once it watches that waiter's node. */
+    private CompletableFuture<Optional<LockGrant>> waitAsSecond() {
+        await().until(() -> get(two.inspect(LOCK)).waiters().size() == 1);
+        CompletableFuture<Optional<LockGrant>> next = two.acquire(waitingClaim(LOCK));
+        String lock = "/locks/" + namespace + "/" + LOCK;
+        await().until(() -> {
+            List<ClaimPath> waiters = new ClaimQueue(lock, server.children(lock)).waiters();
+            return waiters.size() == 2
+                    && server.watchersOf(waiters.get(0).path()).contains(two.session());
+        });
+        return next;
+    }
+
+    private void assertWaitsFor(LockClaim holder, CompletableFuture<Optional<LockGrant>> next) throws Exception {
+        // A client gets a notification before the reply that shows the change.
+        await().until(() -> get(two.inspect(LOCK)).waiters().size() == 1);
+        get(two.inspect(LOCK));
+        assertThat(next).isNotDone();
+
+        release(two, holder);
+        assertThat(get(next)).isPresent();
     }
 
     @Test
