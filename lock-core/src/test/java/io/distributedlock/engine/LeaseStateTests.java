@@ -145,6 +145,19 @@ class LeaseStateTests {
     }
 
     @Test
+    void roundingOfTheWallClockDoesNotEndALeaseEarly() {
+        // The request was sent just before a tick of the wall clock, and the store started the lease 0.999 ms later.
+        ClockReading validFrom = start.at(start.nanos() + 999_000);
+        LeaseState proven = new LeaseState(validFrom, ofSeconds(30), validFrom);
+        long deadline = validFrom.nanos() + proven.nanosLeft(validFrom);
+
+        ClockReading early =
+                new ClockReading(deadline - 1_990_000, at(ofSeconds(27)).wallMillis());
+
+        assertThat(proven.nanosLeft(early)).isEqualTo(1_990_000);
+    }
+
+    @Test
     void wallClockSetBackDoesNotProlongALease() {
         ClockReading setBack = new ClockReading(at(ofSeconds(27)).nanos(), start.wallMillis() - 3_600_000);
         assertThat(lease.isHeld(setBack)).isFalse();
