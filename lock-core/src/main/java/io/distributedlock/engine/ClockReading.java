@@ -5,8 +5,9 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 /**
  * A reading of both the monotonic clock and the wall clock. The monotonic clock may stop while the host is suspended,
- * and the wall clock may be adjusted. Elapsed time is the larger of the two differences, unless rounding explains the
- * gap. A lease may therefore end too early, but not too late.
+ * and the wall clock may be adjusted. Elapsed time is the larger of the two differences, after subtracting the wall
+ * clock's rounding error. So a lease may end too early if the wall clock jumps forward, and a few milliseconds late
+ * after a suspension, which its safety margin covers.
  *
  * @param nanos a {@link System#nanoTime()} reading
  * @param wallMillis a {@link System#currentTimeMillis()} reading
@@ -14,10 +15,10 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 record ClockReading(long nanos, long wallMillis) {
 
     /**
-     * How far rounding alone can put the wall clock ahead: a millisecond for the reading, and one for {@link #at}.
-     * Counting that would release a lock within the time that {@code Lease.remaining()} has promised to its holder.
+     * The maximum rounding error of a wall-clock difference: 1 ms for the reading, and 1 ms for {@link #at}. The error
+     * must not end a lease, because the next holder could start before the time that {@code Lease.remaining()} gave.
      */
-    private static final long ROUNDING_NANOS = MILLISECONDS.toNanos(2);
+    private static final long ROUNDING_MILLIS = 2;
 
     long nanosSince(ClockReading earlier) {
         return nanosSince(earlier.nanos, earlier.wallMillis);
@@ -25,9 +26,7 @@ record ClockReading(long nanos, long wallMillis) {
 
     /** The time since a reading that was stored as two primitives. */
     long nanosSince(long earlierNanos, long earlierWallMillis) {
-        long monotonic = nanos - earlierNanos;
-        long wall = MILLISECONDS.toNanos(wallMillis - earlierWallMillis);
-        return wall > monotonic + ROUNDING_NANOS ? wall : monotonic;
+        return Math.max(nanos - earlierNanos, MILLISECONDS.toNanos(wallMillis - earlierWallMillis - ROUNDING_MILLIS));
     }
 
     /** Derives the reading for another value of the monotonic clock from this one. */

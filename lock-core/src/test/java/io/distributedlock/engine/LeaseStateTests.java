@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 class LeaseStateTests {
 
     private static final long ROUND_TRIP = ofMillis(2).toNanos();
+    private static final long ROUNDING_MILLIS = 2;
 
     /** Close to the overflow: nanoTime readings may have any value. */
     private final ClockReading start = new ClockReading(Long.MAX_VALUE - 1_000_000_000L, 1_800_000_000_000L);
@@ -42,7 +43,7 @@ class LeaseStateTests {
 
     @Test
     void firstRenewalIsEarlierIfTheHostWasSuspendedBeforeTheGrant() {
-        ClockReading granted = new ClockReading(start.nanos(), start.wallMillis() + 8_000);
+        ClockReading granted = new ClockReading(start.nanos(), start.wallMillis() + 8_000 + ROUNDING_MILLIS);
 
         assertThat(new LeaseState(start, ofSeconds(30), granted).nanosUntilRenewal(granted))
                 .isEqualTo(ofSeconds(2).toNanos());
@@ -140,7 +141,7 @@ class LeaseStateTests {
     @Test
     void leaseEndsWhileTheHostIsSuspended() {
         ClockReading resumed =
-                new ClockReading(at(ofSeconds(1)).nanos(), at(ofSeconds(27)).wallMillis());
+                new ClockReading(at(ofSeconds(1)).nanos(), at(ofSeconds(27)).wallMillis() + ROUNDING_MILLIS);
         assertThat(lease.isHeld(resumed)).isFalse();
     }
 
@@ -155,6 +156,18 @@ class LeaseStateTests {
                 new ClockReading(deadline - 1_990_000, at(ofSeconds(27)).wallMillis());
 
         assertThat(proven.nanosLeft(early)).isEqualTo(1_990_000);
+    }
+
+    @Test
+    void remainingTimeDoesNotRiseAfterASmallStepOfTheWallClock() {
+        long before = lease.nanosLeft(start);
+        for (long nanos = 0; nanos < 3_000_000; nanos += 100_000) {
+            long wallMillis =
+                    start.wallMillis() + Duration.ofNanos(nanos + 2_500_000).toMillis();
+            long left = lease.nanosLeft(new ClockReading(start.nanos() + nanos, wallMillis));
+            assertThat(left).isLessThanOrEqualTo(before);
+            before = left;
+        }
     }
 
     @Test

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 abstract class LossClauses extends ManagerClauses {
 
-    /** A lease may end this much early: the wall clock, which can also end it, has millisecond resolution. */
+    /** The lock-delay may end this much early: a store's wall clock may have millisecond resolution. */
     private static final Duration WALL_CLOCK_RESOLUTION = Duration.ofMillis(1);
 
     LossClauses(Supplier<Instances> instances) {
