@@ -1,7 +1,7 @@
 # Runs groups of lanes concurrently, each in its own copy of the checkout under $work. The lanes of a group run one
 # after another, and the first gives the group its name.
 
-declare -A running_groups=()
+declare -A group_pids=()
 failed_groups=()
 
 start_group() { # PRIORITY LANE...
@@ -17,19 +17,21 @@ start_group() { # PRIORITY LANE...
       ("lane_$lane")
       step "The lane '$lane' has passed"
     done
+    touch "$work/$2.passed"
   ) > "$work/$2.log" 2>&1 &
-  running_groups[$2]=$!
+  group_pids[$2]=$!
 }
 
 finish_group() { # NAME
-  wait "${running_groups[$1]}" || failed_groups+=("$1")
-  unset "running_groups[$1]"
+  # A group may have ended minutes ago, and Bash forgets an exit status when the system reuses the process ID.
+  wait "${group_pids[$1]}" 2> /dev/null || true
+  [ -f "$work/$1.passed" ] || failed_groups+=("$1")
   cat "$work/$1.log"
 }
 
 stop_groups() {
   local pid
-  for pid in "${running_groups[@]}"; do
+  for pid in $(jobs -pr); do # the ID of a group that has ended may belong to another process
     stop_with_descendants "$pid"
   done
 }

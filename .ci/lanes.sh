@@ -46,6 +46,21 @@ lane_verify() {
     fi
     grep -q 'test.*Misspelled' "$work/misspelled.log"
   done
+
+  step "A group of lanes keeps its result after Bash has forgotten its exit status"
+  (
+    work=$(mktemp -d -p "$work")
+    cd "$(mktemp -d -p "$work")"
+    failed_groups=()
+    lane_passing() { true; }
+    lane_failing() { false; }
+    start_group normal passing
+    start_group normal failing passing
+    wait # without an argument, it discards the statuses
+    finish_group passing
+    finish_group failing
+    [ "${failed_groups[*]}" = failing ] || fail "Only the group 'failing' should have failed, but these did: ${failed_groups[*]}"
+  ) > /dev/null
 }
 
 lane_lint() {
