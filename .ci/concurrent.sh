@@ -23,8 +23,8 @@ start_group() { # PRIORITY LANE...
 }
 
 finish_group() { # NAME
-  # A group may have ended minutes ago, and Bash forgets an exit status when the system reuses the process ID.
-  wait "${group_pids[$1]}" 2> /dev/null || true
+  # A file records the result, because Bash forgets an exit status when the system reuses the process ID.
+  wait "${group_pids[$1]}" || true
   [ -f "$work/$1.passed" ] || failed_groups+=("$1")
   cat "$work/$1.log"
 }

@@ -57,9 +57,9 @@ lane_verify() {
     start_group normal passing
     start_group normal failing passing
     wait # without an argument, it discards the statuses
-    finish_group passing
-    finish_group failing
-    [ "${failed_groups[*]}" = failing ] || fail "Only the group 'failing' should have failed, but these did: ${failed_groups[*]}"
+    finish_group passing 2> /dev/null
+    finish_group failing 2> /dev/null
+    [ "${failed_groups[*]}" = failing ] || fail "The failed groups are '${failed_groups[*]}', but should be 'failing'."
   ) > /dev/null
 }
 
