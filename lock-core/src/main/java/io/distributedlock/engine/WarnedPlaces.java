@@ -20,11 +20,11 @@ final class WarnedPlaces {
      * @return whether one of them is new
      */
     boolean add(ActiveLease lease) {
-        if (places.size() >= MAX_PLACES) {
-            return false;
-        }
-        String acquiredAt = CallSites.acquiredAt(lease);
-        String caller = CallSites.caller();
+        return places.size() < MAX_PLACES && add(CallSites.caller(), CallSites.acquiredAt(lease));
+    }
+
+    /** Atomic, or two threads at the same code could each be the first to add one of its two places. */
+    synchronized boolean add(String caller, String acquiredAt) {
         boolean isNew = places.add(caller);
         if (acquiredAt.isEmpty()) {
             return isNew && withoutAcquisition.add(caller);

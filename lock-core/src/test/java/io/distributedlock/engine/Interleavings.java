@@ -1,5 +1,7 @@
 package io.distributedlock.engine;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.jetbrains.lincheck.Lincheck;
 import org.jetbrains.lincheck.LincheckAssertionError;
 
@@ -24,6 +26,23 @@ public final class Interleavings {
                 throw e;
             }
             Lincheck.runConcurrentTest(invocations, race);
+        }
+    }
+
+    /** Runs each action on a thread of its own, and waits for all of them. */
+    static void atOnce(Runnable... actions) {
+        List<Thread> threads = new ArrayList<>();
+        for (Runnable action : actions) {
+            Thread thread = new Thread(action);
+            threads.add(thread);
+            thread.start();
+        }
+        for (Thread thread : threads) {
+            try {
+                thread.join();
+            } catch (InterruptedException e) {
+                throw new AssertionError(e);
+            }
         }
     }
 }

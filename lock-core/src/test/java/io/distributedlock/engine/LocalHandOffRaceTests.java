@@ -1,5 +1,7 @@
 package io.distributedlock.engine;
 
+import static io.distributedlock.engine.Interleavings.atOnce;
+
 import io.distributedlock.ReleaseOutcome;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,22 +79,6 @@ class LocalHandOffRaceTests {
     private static void require(boolean condition, String failure) {
         if (!condition) {
             throw new AssertionError(failure);
-        }
-    }
-
-    private static void atOnce(Runnable... actions) {
-        List<Thread> threads = new ArrayList<>();
-        for (Runnable action : actions) {
-            Thread thread = new Thread(action);
-            threads.add(thread);
-            thread.start();
-        }
-        for (Thread thread : threads) {
-            try {
-                thread.join();
-            } catch (InterruptedException e) {
-                throw new AssertionError(e);
-            }
         }
     }
 
