@@ -23,8 +23,11 @@ final class WarnedPlaces {
         return places.size() < MAX_PLACES && add(CallSites.caller(), CallSites.acquiredAt(lease));
     }
 
-    /** Atomic, or two threads at the same code could each be the first to add one of its two places. */
+    /** Adds both places atomically. Otherwise two concurrent calls could each add one of them, and both would warn. */
     synchronized boolean add(String caller, String acquiredAt) {
+        if (places.size() >= MAX_PLACES) { // others may have added places while this call waited
+            return false;
+        }
         boolean isNew = places.add(caller);
         if (acquiredAt.isEmpty()) {
             return isNew && withoutAcquisition.add(caller);
