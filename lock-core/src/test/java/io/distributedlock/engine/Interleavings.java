@@ -29,6 +29,13 @@ public final class Interleavings {
         }
     }
 
+    /** An assertion for use in a race. AssertJ fails there: Lincheck calls equals on its objects, which throws. */
+    public static void require(boolean condition, String failure) {
+        if (!condition) {
+            throw new AssertionError(failure);
+        }
+    }
+
     /** Runs each action on a thread of its own, and waits for all of them. */
     static void atOnce(Runnable... actions) {
         List<Thread> threads = new ArrayList<>();

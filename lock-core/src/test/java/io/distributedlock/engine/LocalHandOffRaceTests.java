@@ -1,6 +1,7 @@
 package io.distributedlock.engine;
 
 import static io.distributedlock.engine.Interleavings.atOnce;
+import static io.distributedlock.engine.Interleavings.require;
 
 import io.distributedlock.ReleaseOutcome;
 import java.util.ArrayList;
@@ -73,12 +74,6 @@ class LocalHandOffRaceTests {
             require(
                     store.isHeldBy(lease.grant()),
                     "a lease is open although the store granted the lock to another holder");
-        }
-    }
-
-    private static void require(boolean condition, String failure) {
-        if (!condition) {
-            throw new AssertionError(failure);
         }
     }
 

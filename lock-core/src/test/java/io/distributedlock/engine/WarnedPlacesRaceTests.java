@@ -1,6 +1,7 @@
 package io.distributedlock.engine;
 
 import static io.distributedlock.engine.Interleavings.atOnce;
+import static io.distributedlock.engine.Interleavings.require;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class WarnedPlacesRaceTests {
 
+    private static final int INVOCATIONS = Integer.getInteger("lincheck.invocations", 120);
     private static final String CALLER = "Imports.java:20";
     private static final String ACQUIRED_AT = "Imports.java:10";
     private static final String NOT_RECORDED = "";
@@ -21,7 +23,7 @@ class WarnedPlacesRaceTests {
     @ParameterizedTest
     @ValueSource(strings = {ACQUIRED_AT, NOT_RECORDED})
     void onlyOneOfThemWarns(String otherAcquiredAt) {
-        Interleavings.explore(120, () -> {
+        Interleavings.explore(INVOCATIONS, () -> {
             WarnedPlaces places = new WarnedPlaces();
             AtomicInteger warnings = new AtomicInteger();
 
@@ -29,10 +31,7 @@ class WarnedPlacesRaceTests {
                     () -> warnings.addAndGet(places.add(CALLER, ACQUIRED_AT) ? 1 : 0),
                     () -> warnings.addAndGet(places.add(CALLER, otherAcquiredAt) ? 1 : 0));
 
-            // Not AssertJ: Lincheck calls equals on its objects, which throws.
-            if (warnings.get() != 1) {
-                throw new AssertionError(warnings + " warnings");
-            }
+            require(warnings.get() == 1, warnings + " warnings");
         });
     }
 }

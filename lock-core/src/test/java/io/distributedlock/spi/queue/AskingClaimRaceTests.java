@@ -1,5 +1,7 @@
 package io.distributedlock.spi.queue;
 
+import static io.distributedlock.engine.Interleavings.require;
+
 import io.distributedlock.HolderInfo;
 import io.distributedlock.LockInfo;
 import io.distributedlock.engine.FrozenTime;
@@ -64,12 +66,6 @@ class AskingClaimRaceTests {
     @MethodSource("pairs")
     void theCallerAndTheStoreAgreeOnTheOutcome(Event first, Event second, boolean underWay) {
         Interleavings.explore(INVOCATIONS, () -> new Store(new AtomicLong()).race(first, second, underWay));
-    }
-
-    private static void require(boolean condition, String failure) {
-        if (!condition) {
-            throw new AssertionError(failure);
-        }
     }
 
     private static final class Store extends AskingBackend {
