@@ -158,10 +158,10 @@ lane_server-versions() {
   on Redis-7 /usr/bin "$redis"
   on Redis-8 $servers/redis-server/bin "$redis,RedisStormTests,RedisRestartTests"
   on Valkey $servers/valkey-server/bin "$redis,RedisStormTests,RedisRestartTests"
-  if $all; then # the released version cannot lock there
+  if $all; then
     topologies='RedisReplicaContractTests,RedisSentinel*ContractTests,RedisClusterContractTests'
     topologies+=,RedisQuorumContractTests,RedisQuorumLockManagerContractTests
-    on Redis-6.0 $servers/redis-6.0/bin "$redis,$topologies,EmulationTests,RedisExpiryTests,RedisStormTests" -Dlock.released=
+    on Redis-6.0 $servers/redis-6.0/bin "$redis,$topologies,EmulationTests,RedisExpiryTests,RedisStormTests,RedisRestartTests"
   fi
   on PostgreSQL-18 $servers/postgresql/bin \
     'Server*ContractTests$OnPostgres,DatabaseStormTests$OnPostgres,RestartTests$OnPostgres,JdbcFenceOnPostgresTests,Aged*Tests'
