@@ -70,6 +70,23 @@ class RedisQuorumLateRequestTests extends ClosingTests {
         assertOutlastsEarlierRequests(held(backend::acquire, claim));
     }
 
+    /** Each of three claims has won one node. The rivals withdraw their offers, as they do after a refusal. */
+    @Test
+    void aSplitVoteIsNoRefusal() {
+        store(nodes.get(1), "x first 1");
+        store(nodes.get(2), "x second 2");
+        proxies.forEach(proxy -> proxy.delayReplies(Duration.ofMillis(300)));
+        String token = nodes.get(0).keys.ofLock(LOCK).nameToken();
+        long scripts = nodes.get(1).scriptCalls() + nodes.get(2).scriptCalls();
+
+        var offer = backend.acquire(claim);
+        await().until(() -> nodes.get(1).scriptCalls() + nodes.get(2).scriptCalls() >= scripts + 2
+                && nodes.get(0).commands().exists(token) == 1);
+        nodes.subList(1, 3).forEach(RedisQuorumLateRequestTests::clear);
+
+        assertThat(offer.join()).isPresent();
+    }
+
     @Test
     void theWithdrawalOfAGreaterTokenDoesNotRemoveTheGrant() throws IOException {
         clockAhead = Duration.ofHours(5);
