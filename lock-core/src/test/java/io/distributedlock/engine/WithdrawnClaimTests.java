@@ -1,0 +1,46 @@
+package io.distributedlock.engine;
+
+import static java.time.Duration.ZERO;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.distributedlock.Lease;
+import io.distributedlock.LockNotAcquiredException;
+import io.distributedlock.LockRequest;
+import io.distributedlock.engine.SwitchableBackend.Line;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** A call meets a grant of its own instance, which was given up and whose release is still being retried. */
+class WithdrawnClaimTests extends EngineFixture {
+
+    private final LockRequest attempt = order.waitTime(ZERO);
+
+    private CompletableFuture<Lease> callAfterAWithdrawal() {
+        backend.line = Line.REPLIES_LOST;
+        CompletableFuture<Lease> first = engine.acquireAsync(attempt);
+        backend.line = Line.DOWN;
+        first.cancel(false);
+        backend.line = Line.UP;
+
+        CompletableFuture<Lease> call = engine.acquireAsync(attempt);
+        call.thenAccept(Lease::releaseAsync);
+        time.pass(ofSeconds(2));
+        return call;
+    }
+
+    @Test
+    void freeLockIsGranted() {
+        assertThat(callAfterAWithdrawal()).isCompleted();
+    }
+
+    @Test
+    void lockOfAnotherHolderIsRefused() {
+        try (Lease held = other.acquire(order)) {
+            assertThat(callAfterAWithdrawal())
+                    .failsWithin(ZERO)
+                    .withThrowableThat()
+                    .withCauseInstanceOf(LockNotAcquiredException.class);
+        }
+    }
+}
