@@ -44,6 +44,10 @@ final class SwitchableBackend implements LockBackend {
     volatile boolean ranges = true;
     volatile Consumer<LockClaim> onAcquire = claim -> {};
     volatile Predicate<String> isQueued = name -> false;
+    /** What the engine has registered with {@link #onPossibleLoss}. */
+    volatile Consumer<Duration> lossListener = pause -> {};
+
+    private volatile CompletableFuture<Void> pause = CompletableFuture.completedFuture(null);
     private volatile Executor delayed = Runnable::run;
     final List<String> requests = new ArrayList<>();
     final List<LockClaim> acquires = new ArrayList<>();
@@ -57,6 +61,19 @@ final class SwitchableBackend implements LockBackend {
     /** Delays all replies from now on. Requests still arrive immediately. */
     void delay(ManualTime time, Duration delay) {
         delayed = delay.isZero() ? Runnable::run : reply -> time.schedule(reply, delay.toNanos(), NANOSECONDS);
+    }
+
+    /** Holds back claims, as Redis does after a restart. */
+    void pause(ManualTime time, Duration length) {
+        CompletableFuture<Void> end = new CompletableFuture<>();
+        pause = end;
+        time.schedule(() -> end.complete(null), length.toNanos(), NANOSECONDS);
+        lossListener.accept(length);
+    }
+
+    @Override
+    public void onPossibleLoss(Consumer<Duration> listener) {
+        lossListener = listener;
     }
 
     private <T> CompletableFuture<T> through(Supplier<CompletableFuture<T>> request) {
@@ -84,7 +101,7 @@ final class SwitchableBackend implements LockBackend {
 
     @Override
     public boolean isQueued(String name) {
-        return isQueued.test(name);
+        return isQueued.test(name) || !pause.isDone();
     }
 
     @Override
@@ -98,7 +115,7 @@ final class SwitchableBackend implements LockBackend {
         requests.add("acquire");
         onAcquire.accept(claim);
         LockClaim cut = cut(ranges ? claim : claim.withTokens(1));
-        return through(() -> store.acquire(cut));
+        return pause.thenCompose(over -> through(() -> store.acquire(cut)));
     }
 
     @Override

@@ -114,8 +114,11 @@ final class Fairness {
             if (call.result.isDone() || call.host.hasCrashed()) {
                 continue;
             }
-            if (simulation.store.claimsOf(call.lock).stream()
-                    .anyMatch(claim -> claim.host() == call.host && claim.waits())) {
+            boolean isHeldBack = simulation.instances.stream()
+                    .anyMatch(instance -> instance.host == call.host && instance.pausesClaimsOf(call.lock));
+            if (isHeldBack
+                    || simulation.store.claimsOf(call.lock).stream()
+                            .anyMatch(claim -> claim.host() == call.host && claim.waits())) {
                 call.lastSeenInStore = Math.max(now, Faults.HEALED);
             } else if (now - call.lastSeenInStore - simulation.shortPauses.nanosPausedSince(call.lastSeenInStore)
                     > LONGEST_WITHOUT_A_CLAIM) {

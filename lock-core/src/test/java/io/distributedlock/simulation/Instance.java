@@ -28,11 +28,14 @@ final class Instance {
     private final List<Caller> callers = new ArrayList<>();
     private final Leadership leadership = new Leadership();
 
+    private boolean hasPaused;
+
     Instance(String name, Simulation simulation) {
         Dice dice = simulation.dice;
         this.simulation = simulation;
         this.host = new Host(name, simulation);
         this.backend = simulation.store.connect(host);
+        backend.onPossibleLoss(pause -> hasPaused = true);
         this.overload = new Overload(new WithoutHealthCheck(backend), host, simulation);
         this.leaseTime = Duration.ofSeconds(dice.oneOf(3, 15));
         LockEngineBuilder settings = LockEngine.builder(simulation.positions.observe(overload))
@@ -61,6 +64,11 @@ final class Instance {
         if (host.cpuShortage().isPresent() && engine.hasConfirmedAnOutageSince(host.shortageBegan())) {
             simulation.history.violation("", "%s has confirmed an outage while it is short of CPU time", host);
         }
+    }
+
+    /** Whether its backend holds back claims after a restart or failover of the store. */
+    boolean pausesClaimsOf(String lock) {
+        return hasPaused && backend.isQueued(lock);
     }
 
     void leaveElection() {

@@ -42,6 +42,11 @@ final class Safety {
         holds.forEach(hold -> excused.add(hold.holder));
     }
 
+    /** Exempts a claim that a failover has brought back. */
+    void excuse(String holder) {
+        excused.add(holder);
+    }
+
     boolean isExcused(String holder) {
         return excused.contains(holder);
     }

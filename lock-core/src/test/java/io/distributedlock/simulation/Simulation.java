@@ -59,6 +59,7 @@ final class Simulation {
         if (simulation.dice.oneIn(3)) {
             new OutageTrials(simulation).run();
         }
+        simulation.store.runTrials();
         simulation.checkNothingIsLeft();
         return simulation;
     }
@@ -130,7 +131,8 @@ final class Simulation {
             }
         }
         for (Store.Claim claim : store.allClaims()) {
-            if (claim.keptUntil() > scheduler.now() && !claim.host().hasCrashed()) {
+            boolean mayBeFromReplica = claim.waits() && safety.isExcused(claim.holder());
+            if (claim.keptUntil() > scheduler.now() && !claim.host().hasCrashed() && !mayBeFromReplica) {
                 history.violation("", "the store still has the claim %s", claim);
             }
         }

@@ -49,6 +49,9 @@ abstract class Store {
         throw new UnsupportedOperationException("this store keeps its data");
     }
 
+    /** Checks what only this store promises, after the faults have ended and all callers are done. */
+    void runTrials() {}
+
     /** Whether waiters have a position in the store. If not, the order of a lock's claims has no meaning. */
     boolean hasQueue() {
         return true;

@@ -43,12 +43,14 @@ final class Renewals {
     private record Terms(LockMode mode, Duration leaseTime, Duration lockDelay, Duration minHold) {}
 
     private final LockScripts scripts;
+    private final Reclaims reclaims;
     private final Timing timing;
     private final List<LockGrant> grants;
     private final AtomicReferenceArray<Renewal> results;
 
-    private Renewals(LockScripts scripts, Timing timing, List<LockGrant> grants) {
+    private Renewals(LockScripts scripts, Reclaims reclaims, Timing timing, List<LockGrant> grants) {
         this.scripts = scripts;
+        this.reclaims = reclaims;
         this.timing = timing;
         this.grants = grants;
         this.results = new AtomicReferenceArray<>(
@@ -57,12 +59,13 @@ final class Renewals {
 
     /** Returns a result for each grant, in their order. */
     static CompletableFuture<List<Renewal>> renew(
-            LockScripts scripts, Timing timing, List<LockGrant> grants, RedisServers servers) {
-        Supplier<CompletableFuture<List<Renewal>>> singly = () -> new Renewals(scripts, timing, grants).send(SINGLE);
+            LockScripts scripts, Reclaims reclaims, Timing timing, List<LockGrant> grants, RedisServers servers) {
+        Supplier<CompletableFuture<List<Renewal>>> singly =
+                () -> new Renewals(scripts, reclaims, timing, grants).send(SINGLE);
         if (!servers.allowsCrossSlot()) {
             return singly.get();
         }
-        CompletableFuture<List<Renewal>> renewed = new Renewals(scripts, timing, grants).send(BATCH);
+        CompletableFuture<List<Renewal>> renewed = new Renewals(scripts, reclaims, timing, grants).send(BATCH);
         return renewed.handle((done, failure) -> servers.allowsCrossSlot() ? renewed : singly.get())
                 .thenCompose(identity());
     }
@@ -96,7 +99,9 @@ final class Renewals {
     private CompletableFuture<?> send(List<Integer> indexes) {
         List<LockGrant> batch = indexes.stream().map(grants::get).toList();
         AtomicLong sentNanos = new AtomicLong();
-        return scripts.renew(batch, () -> sentNanos.set(timing.nanoTime())).whenComplete((flags, failure) -> {
+        CompletableFuture<String> held = scripts.renew(batch, () -> sentNanos.set(timing.nanoTime()))
+                .thenCompose(renewed -> reclaims.restore(batch, renewed));
+        return held.whenComplete((flags, failure) -> {
             Renewal result = failure == null
                     ? new Renewal.Renewed(sentNanos.get(), batch.get(0).claim().leaseTime())
                     : new Renewal.Unknown(Causes.unwrap(failure));

@@ -2,7 +2,9 @@ package io.distributedlock.redis;
 
 import io.distributedlock.internal.Environment;
 import io.distributedlock.redis.internal.server.RedisServers;
+import io.distributedlock.redis.internal.server.ServerSettings;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Function;
 
 /** Gives the simulation a real Redis backend with simulated time and connections. */
 public final class SimulatedRedis {
@@ -10,7 +12,7 @@ public final class SimulatedRedis {
     private SimulatedRedis() {}
 
     public static RedisLockBackend backend(
-            RedisServers servers, ScheduledExecutorService timer, Environment environment) {
-        return new RedisLockBackend.Builder(settings -> servers, "the simulated Redis").build(timer, environment);
+            Function<ServerSettings, RedisServers> servers, ScheduledExecutorService timer, Environment environment) {
+        return new RedisLockBackend.Builder(servers, "the simulated Redis").build(timer, environment);
     }
 }

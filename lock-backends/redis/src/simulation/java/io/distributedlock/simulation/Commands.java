@@ -2,6 +2,7 @@ package io.distributedlock.simulation;
 
 import static io.distributedlock.simulation.Scheduler.MILLIS;
 
+import io.distributedlock.redis.internal.connection.ConnectionListener;
 import io.distributedlock.redis.internal.connection.Script;
 import io.distributedlock.redis.internal.connection.ScriptExecutor;
 import java.time.Duration;
@@ -29,6 +30,8 @@ final class Commands implements ScriptExecutor {
     private final Deque<Command> unsent = new ArrayDeque<>();
     private Wire current;
     private boolean connecting;
+    private boolean draining;
+    private ConnectionListener listener = new ConnectionListener() {};
 
     /** @param admission runs on each new connection, and throws to refuse it */
     Commands(Host host, Server server, Simulation simulation, Runnable admission) {
@@ -49,6 +52,10 @@ final class Commands implements ScriptExecutor {
         return reply;
     }
 
+    void setListener(ConnectionListener value) {
+        listener = value;
+    }
+
     /** Closes the current connection, which fails the requests that have no reply yet. */
     void disconnect() {
         if (current != null) {
@@ -57,6 +64,10 @@ final class Commands implements ScriptExecutor {
     }
 
     private void drain() {
+        if (draining) {
+            return;
+        }
+        draining = true;
         while (isConnected() && !unsent.isEmpty()) {
             Command command = unsent.remove();
             try {
@@ -65,6 +76,7 @@ final class Commands implements ScriptExecutor {
                 command.reply().completeExceptionally(notSent);
             }
         }
+        draining = false;
         if (!unsent.isEmpty() && !connecting) {
             connecting = true;
             Wire.connect(host, server, simulation, this::opened, this::failed);
@@ -83,12 +95,15 @@ final class Commands implements ScriptExecutor {
             failed(refused);
             return;
         }
+        listener.connected();
+        wire.onClose(listener::disconnected);
         connecting = false;
         current = wire;
         drain();
     }
 
     private void failed(RuntimeException cause) {
+        listener.unreachable(false);
         Deque<Command> waiting = new ArrayDeque<>(unsent);
         unsent.clear();
         connecting = false;
@@ -115,6 +130,7 @@ final class Commands implements ScriptExecutor {
         if (delay > 0) {
             host.after(delay, () -> replaceIfSilent(wire, reply));
         } else {
+            listener.unreachable(true);
             current = null;
             host.after(GRACE, wire::close);
         }

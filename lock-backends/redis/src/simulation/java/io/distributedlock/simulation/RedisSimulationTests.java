@@ -103,7 +103,7 @@ class RedisSimulationTests {
             public <T> CompletableFuture<T> eval(
                     Duration silenceTimeout, Script script, String[] keys, Supplier<String[]> arguments) {
                 Server.Request request = new Server.Request(null, script, keys, arguments.get());
-                ScriptRunner.Outcome outcome = runner.run(0, 1_800_000_000_000_000L, List.of(), true, request);
+                ScriptRunner.Outcome outcome = runner.run(0, "", 1_800_000_000_000_000L, List.of(), true, request);
                 states.addAll(outcome.locks());
                 return CompletableFuture.completedFuture((T) outcome.result());
             }
@@ -112,7 +112,8 @@ class RedisSimulationTests {
             throw new UnsupportedOperationException("no claim waits");
         };
         return SimulatedRedis.backend(
-                new RedisStore.Connections(scripts, none, new ArrayList<>()),
+                settings -> new RedisStore.Connections(
+                        scripts, none, new ArrayList<>(), settings.gracePeriod(scripts, true)),
                 DaemonThreads.timer("test-timer"),
                 Environment.SYSTEM);
     }

@@ -1,6 +1,7 @@
 package io.distributedlock.simulation;
 
 import io.distributedlock.redis.SimulatedRedis;
+import io.distributedlock.redis.internal.connection.GracePeriod;
 import io.distributedlock.redis.internal.connection.Script;
 import io.distributedlock.redis.internal.connection.ScriptExecutor;
 import io.distributedlock.redis.internal.connection.Subscription;
@@ -44,6 +45,15 @@ final class RedisStore extends Store implements Server.Observer {
      * so their order is not checked.
      */
     private final Set<String> revived = new HashSet<>();
+
+    /** Each lock and token that the store has ever listed. */
+    private final Set<String> seenTokens = new HashSet<>();
+
+    /** The greatest token that the present server has granted for each lock. */
+    private final Map<String, Long> lastGranted = new HashMap<>();
+
+    /** The claims that a stalled replica has; {@code null} if there is none. */
+    private List<Claim> replicated;
 
     RedisStore(Simulation simulation, ScriptRunner runner) {
         super(simulation);
@@ -92,8 +102,15 @@ final class RedisStore extends Store implements Server.Observer {
             onConnect.forEach(Runnable::run);
         });
         connections.put(host, commands);
+        Subscriptions subscriptions = new Subscriptions(host, server, simulation);
         return SimulatedRedis.backend(
-                new Connections(commands, new Subscriptions(host, server, simulation), onConnect), host, host);
+                settings -> {
+                    GracePeriod grace = settings.gracePeriod(commands, true);
+                    commands.setListener(grace);
+                    return new Connections(grace.guard(commands), subscriptions, onConnect, grace);
+                },
+                host,
+                host);
     }
 
     private void admit(Host host) {
@@ -112,12 +129,65 @@ final class RedisStore extends Store implements Server.Observer {
         server.clockStepped();
     }
 
-    /** The lost claims may overlap with later ones, as docs/reference/stores.md says. Tokens must still increase. */
+    /** Fails over instead if a replica has stalled. */
     @Override
     void restart(long nanos) {
+        loseData(nanos, replicated != null, simulation.dice.nextBoolean());
+        if (simulation.dice.nextBoolean()) {
+            simulation.scheduler.after(nanos + simulation.dice.nextLong(4 * Scheduler.SECONDS), () -> {
+                if (simulation.faults.areOn()) {
+                    stallReplica();
+                }
+            });
+        }
+    }
+
+    void stallReplica() {
+        simulation.history.add("", "FAULT the replica stalls");
+        server.stallReplica();
+        replicated = allClaims();
+    }
+
+    /**
+     * Other faults can keep a holder from reclaiming its lock in time, so the lost claims may overlap with later ones.
+     * Tokens must still increase.
+     *
+     * @param isNoticed whether the hosts learn at once that their connections have ended
+     */
+    void loseData(long nanos, boolean isFailover, boolean isNoticed) {
         simulation.safety.excuseCurrentClaims();
-        server.restart(nanos);
+        if (isNoticed) {
+            server.closeConnections();
+        }
+        if (isFailover) {
+            replicated.forEach(claim -> simulation.safety.excuse(claim.holder()));
+            server.failOver(nanos);
+        } else {
+            server.restart(nanos);
+        }
+        replicated = null;
+        lastGranted.clear();
         locks.forEach(this::lost);
+    }
+
+    @Override
+    void runTrials() {
+        if (simulation.dice.oneIn(3)) {
+            new ReclaimTrial(simulation, this).run();
+        }
+    }
+
+    /** A holder must learn that this server has granted its lock again. */
+    private void checkNoLossIsHidden(Script script, String lock, List<Claim> holders) {
+        for (Claim held : holders) {
+            if (seenTokens.add(lock + " " + held.token())) {
+                lastGranted.merge(lock, held.token(), Math::max);
+            } else if (script == Script.RECLAIM
+                    && find(lock, held.holder()).isEmpty()
+                    && held.token() < lastGranted.getOrDefault(lock, 0L)) {
+                simulation.history.violation(lock, "%s was reclaimed after token %d", held, lastGranted.get(lock));
+            }
+        }
     }
 
     @Override
@@ -129,6 +199,7 @@ final class RedisStore extends Store implements Server.Observer {
         // Redis drops a waiter that has no subscription.
         expire(lock.name(), claim -> claim.waits() && !server.hasSubscriber(inboxes.get(claim.holder())));
         List<Claim> claims = holders(lock);
+        checkNoLossIsHidden(request.script(), lock.name(), claims);
         claims.stream().filter(held -> isRevived(lock.name(), held)).forEach(held -> revived.add(held.holder()));
         for (Claim waiter : waiters(lock)) {
             if (claims.stream().noneMatch(held -> held.holder().equals(waiter.holder()))) {
@@ -217,13 +288,19 @@ final class RedisStore extends Store implements Server.Observer {
         return new Claim(holder, hosts.get(holder), Long.parseLong(token), server.trueTimeOf(endMillis));
     }
 
-    /** A standalone server without replicas. */
-    record Connections(ScriptExecutor scripts, Subscription.Source subscriptions, List<Runnable> connected)
+    /** A standalone server. */
+    record Connections(
+            ScriptExecutor scripts, Subscription.Source subscriptions, List<Runnable> connected, GracePeriod grace)
             implements RedisServers {
 
         @Override
         public CompletableFuture<LockGrant> replicated(LockGrant grant) {
             return CompletableFuture.completedFuture(grant);
+        }
+
+        @Override
+        public GracePeriod gracePeriodOf(String name) {
+            return grace;
         }
 
         @Override

@@ -59,18 +59,40 @@ final class ScriptRunner implements AutoCloseable {
         send(List.of("flushdb"));
     }
 
+    /** Replaces the keys of one database by those of another. */
+    void copy(int from, int to) {
+        erase(to);
+        send(List.of("select", Integer.toString(from)));
+        String copy = """
+                for _, key in ipairs(redis.call('keys', '*')) do
+                  local value = redis.call('dump', key)
+                  redis.call('select', ARGV[2])
+                  redis.call('restore', key, 0, value)
+                  redis.call('select', ARGV[1])
+                end
+                return 0""";
+        send(List.of("eval", copy, "0", Integer.toString(from), Integer.toString(to)));
+    }
+
     /**
      * Runs a script on one simulated server.
      *
      * @param channels those with a subscriber
      * @param alwaysDump whether to return the locks even if nothing has changed
      */
-    Outcome run(int database, long micros, Collection<String> channels, boolean alwaysDump, Server.Request request) {
+    Outcome run(
+            int database,
+            String info,
+            long micros,
+            Collection<String> channels,
+            boolean alwaysDump,
+            Server.Request request) {
         String[] keys = request.keys();
         List<String> command =
                 new ArrayList<>(List.of("evalsha", digests.get(request.script()), Integer.toString(keys.length)));
         command.addAll(List.of(keys));
         command.addAll(List.of(request.arguments()));
+        command.add(info);
         command.add(Integer.toString(database));
         command.add(Long.toString(micros));
         command.add(channels.stream().collect(Collectors.joining(" ", " ", " ")));

@@ -25,6 +25,8 @@ final class Server {
 
     private record Subscriber(Wire wire, Consumer<String> messages) {}
 
+    private static final int REPLICA_DATABASE = 15;
+
     private final Observer observer;
     private final Store store;
     private final ScriptRunner runner;
@@ -34,6 +36,7 @@ final class Server {
     private final Map<String, List<Subscriber>> subscribers = new HashMap<>();
     private final Set<List<String>> usedSinceClockStep = new HashSet<>();
     private int restarts;
+    private long startedMicros;
     private long downUntil;
 
     /** @param skewMicros how far its clock is ahead of the store's */
@@ -43,11 +46,12 @@ final class Server {
         this.database = database;
         this.skewMicros = skewMicros;
         this.observer = observer;
+        this.startedMicros = store.micros();
         runner.erase(database);
     }
 
     String runId() {
-        return "node%d.run%d".formatted(database, restarts);
+        return "node%drun%d".formatted(database, restarts);
     }
 
     boolean isUp() {
@@ -78,9 +82,30 @@ final class Server {
 
     /** Loses all data and connections, and is down for this long. */
     void restart(long nanos) {
+        startedMicros = store.micros() + nanos / 1000;
+        runner.erase(database);
+        goDown(nanos);
+    }
+
+    /** Gives the replica the current data, and no later writes. */
+    void stallReplica() {
+        runner.copy(database, REPLICA_DATABASE);
+    }
+
+    /** Loses all connections, and is replaced by the replica after this time. */
+    void failOver(long nanos) {
+        runner.copy(REPLICA_DATABASE, database);
+        goDown(nanos);
+    }
+
+    /** Tells the hosts at once that their connections have ended, as the operating system of a crashed server does. */
+    void closeConnections() {
+        wires.forEach(Wire::closeByServer);
+    }
+
+    private void goDown(long nanos) {
         restarts++;
         downUntil = Math.max(downUntil, store.simulation.scheduler.now() + nanos);
-        runner.erase(database);
         wires.forEach(Wire::resetByServer);
         wires.clear();
     }
@@ -100,6 +125,8 @@ final class Server {
         subscribers.values().removeIf(List::isEmpty);
         ScriptRunner.Outcome outcome = runner.run(
                 database,
+                "run_id:%s uptime_in_seconds:%d"
+                        .formatted(runId(), Math.max(0, store.micros() - startedMicros) / 1_000_000),
                 store.micros() + skewMicros,
                 subscribers.keySet(),
                 usedSinceClockStep.add(List.of(request.keys())),

@@ -128,6 +128,10 @@ final class Wire {
         stall();
     }
 
+    void closeByServer() {
+        host.after(MILLIS, this::close);
+    }
+
     /** Gives the connection up. The server notices that after the requests in flight. */
     void close() {
         if (!closedAtHost) {

@@ -330,6 +330,35 @@ class RedisClusterTests extends ClosingTests {
         }
     }
 
+    /** The second failover leads back to a node whose connection has stayed open. */
+    @Test
+    void lockIsReclaimedAfterEachFailoverToAReplicaThatLacksIt() {
+        String name = names().get(0);
+        LockGrant grant = held(one::acquire, claim(name, LONG, Duration.ZERO));
+        for (int round = 0; round < 2; round++) {
+            RedisCommands<String, String> replica = at(redis.replicaOf(name));
+            await().atMost(FAILOVER)
+                    .until(() -> replica.keys(redis.keys.lock(name)).size() == 1);
+            replica.configSet("replica-read-only", "no");
+            replica.flushall();
+            replica.configSet("replica-read-only", "yes");
+            await().atMost(FAILOVER).pollInterval(Duration.ofSeconds(1)).until(() -> {
+                if (replica.role().get(0).equals("master")) {
+                    return true;
+                }
+                replica.clusterFailover(false);
+                return false;
+            });
+            CLUSTER.awaitStable();
+
+            Renewal.Renewed renewed =
+                    (Renewal.Renewed) one.renew(List.of(grant)).join().get(0);
+
+            assertThat(replica.get(redis.keys.lock(name))).contains(" " + grant.token() + " ");
+            grant = new LockGrant(grant.claim(), grant.token(), grant.tokens(), renewed.validFromNanos(), LONG);
+        }
+    }
+
     @Test
     void aGrantFailsWhileNoReplicaHasIt() {
         RedisLockBackend careful = closedAfterTheTest(redis.minReplicaAcks(1).backend());

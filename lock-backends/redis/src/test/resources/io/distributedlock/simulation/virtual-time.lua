@@ -1,11 +1,12 @@
 -- Runs an unchanged script in virtual time. The script replaces the marker in `run`, and sees the `redis` defined here:
 -- the clock, expiry and pub/sub are simulated, and all other commands are real.
--- The last four arguments: the database of the simulated server, its time (us), its channels with a subscriber, and
--- whether to return the locks even if nothing has changed.
+-- The last five arguments: the simulated server's reply to INFO, its database, its time (us), its channels with a
+-- subscriber, and whether to return the locks even if nothing has changed.
 -- Returns the script's result, the published channels and messages in turn, and the state of each lock among KEYS.
 local real = redis
 local changed = table.remove(ARGV) == 'true'
 local channels, now, database = table.remove(ARGV), tonumber(table.remove(ARGV)), table.remove(ARGV)
+local info = table.remove(ARGV)
 local ms, published = math.floor(now / 1000), {}
 real.call('select', database)
 
@@ -30,6 +31,7 @@ local simulated = {
   time = function() return {string.format('%.0f', math.floor(now / 1e6)), string.format('%.0f', now % 1e6)} end,
   pexpire = function(key, ttl) return expire(key, ms + ttl) end,
   pexpireat = expire,
+  info = function() return info end,
   pttl = function(key)
     if real.call('exists', key) == 0 then return -2 end
     local at = real.call('zscore', EXPIRIES, key)
@@ -53,7 +55,7 @@ local simulated = {
   end,
 }
 
-local READS = ' exists get mget hget hgetall pttl publish pubsub time zrange zrangebyscore zscore '
+local READS = ' exists get mget hget hgetall info pttl publish pubsub time zrange zrangebyscore zscore '
 local REMOVALS = ' del hdel zrem zremrangebyscore '
 
 local function through(send)

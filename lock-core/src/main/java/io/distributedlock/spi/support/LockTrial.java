@@ -2,6 +2,7 @@ package io.distributedlock.spi.support;
 
 import io.distributedlock.HolderInfo;
 import io.distributedlock.internal.Environment;
+import io.distributedlock.internal.Trials;
 import io.distributedlock.spi.LockBackend;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
@@ -73,9 +74,9 @@ public record LockTrial(Duration roundTrip, Optional<LockGrant> grant) {
      * @return whether the waiting claim acquired the lock. Fails if a request failed
      */
     public static CompletableFuture<Boolean> handsOff(LockBackend backend, String name) {
-        LockClaim first = claim(name, "health check").shared(2);
-        LockClaim second = claim(name, "health check").shared(2);
-        LockClaim next = claim(name, "health check").shared(2).withWaitTime(LEASE);
+        LockClaim first = claim(name, Trials.HEALTH_CHECK).shared(2);
+        LockClaim second = claim(name, Trials.HEALTH_CHECK).shared(2);
+        LockClaim next = claim(name, Trials.HEALTH_CHECK).shared(2).withWaitTime(LEASE);
         return backend.acquire(first)
                 .thenCompose(grant -> backend.acquire(second))
                 .thenCompose(grant -> {

@@ -3,6 +3,9 @@ package io.distributedlock.redis.internal.connection;
 /** The keys of a script for one lock. {@code lock.lua} describes them, and reads them in this order. */
 public record ScriptKeys(String lock, String queue, String slotToken, String nameToken, String holders, String leases) {
 
+    /** The length of {@link #toArray}. */
+    static final int COUNT = 6;
+
     /** The reverse of {@link #toArray}; ignores a tombstone. */
     static ScriptKeys of(String[] all) {
         return new ScriptKeys(all[0], all[1], all[2], all[3], all[4], all[5]);

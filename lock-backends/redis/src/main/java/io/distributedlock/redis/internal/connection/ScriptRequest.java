@@ -35,11 +35,15 @@ final class ScriptRequest<T> implements EvalCommand<T> {
         return script == Script.RELEASE && releaseArguments().isPlain();
     }
 
-    /** Whether this request renews several locks. The keys of a renewal all begin with the hash tag of their lock. */
+    /** Whether this request renews or reclaims several locks. */
     boolean spansLocks() {
+        if (script == Script.RECLAIM) {
+            return keys.length > ScriptKeys.COUNT;
+        }
         if (script != Script.RENEW) {
             return false;
         }
+        // The keys of a renewal all begin with the hash tag of their lock.
         String tag = keys[0].substring(0, keys[0].indexOf('}') + 1);
         return !Stream.of(keys).allMatch(key -> key.startsWith(tag));
     }

@@ -12,10 +12,11 @@
  * RELEASE        lock, release-free         | read, release, tokens, grant, share, hand-off, release-in-turn
  * FORCE_RELEASE  lock, read, tokens, grant, share, hand-off, force-release
  * ADVANCE        lock, read, tokens, grant, share, hand-off, advance
+ * RECLAIM        lock, read, tokens, grant, share, reclaim as a function, reclaim-each
  * BATCH          ACQUIRE and RELEASE as functions, batch
  * </pre>
  *
- * <p>The bar marks the end of the fast path. {@code renew}, {@code inspect}, {@code note} and {@code vote} (all
+ * <p>The bar marks the end of the fast path. {@code renew}, {@code identify}, {@code inspect}, {@code note} and {@code vote} (all
  * operations of a quorum node) are complete scripts.
  *
  * <h2>What each shared file defines</h2>

@@ -4,11 +4,11 @@ import static java.util.function.Function.identity;
 
 import io.distributedlock.redis.internal.connection.Redirect;
 import io.distributedlock.redis.internal.connection.Script;
-import io.distributedlock.redis.internal.connection.SharedConnection;
 import io.distributedlock.spi.support.Causes;
 import io.lettuce.core.RedisURI;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -22,7 +22,8 @@ final class ClusterCall<T> {
     private static final int MAX_REDIRECTS = 5;
 
     private final ClusterTopology topology;
-    private final Function<RedisURI, SharedConnection> connections;
+    private final Function<RedisURI, SingleServer> servers;
+    private final Consumer<RedisURI> onMoved;
     private final Duration silenceTimeout;
     private final Script script;
     private final String[] keys;
@@ -30,15 +31,18 @@ final class ClusterCall<T> {
     private final int slot;
     private int redirects;
 
+    /** @param onMoved gets the new server of the slot, before the script is sent there */
     ClusterCall(
             ClusterTopology topology,
-            Function<RedisURI, SharedConnection> connections,
+            Function<RedisURI, SingleServer> servers,
+            Consumer<RedisURI> onMoved,
             Duration silenceTimeout,
             Script script,
             String[] keys,
             Supplier<String[]> arguments) {
         this.topology = topology;
-        this.connections = connections;
+        this.servers = servers;
+        this.onMoved = onMoved;
         this.silenceTimeout = silenceTimeout;
         this.script = script;
         this.keys = keys;
@@ -54,7 +58,7 @@ final class ClusterCall<T> {
     }
 
     private CompletableFuture<T> send(RedisURI server) {
-        return followed(server, connections.apply(server).eval(silenceTimeout, script, keys, arguments));
+        return followed(server, servers.apply(server).scripts().eval(silenceTimeout, script, keys, arguments));
     }
 
     private CompletableFuture<T> followed(RedisURI server, CompletableFuture<T> reply) {
@@ -75,8 +79,10 @@ final class ClusterCall<T> {
         }
         RedisURI other = ClusterTopology.sibling(server, redirect.host(), redirect.port());
         if (redirect.isAsk()) {
-            return followed(other, connections.apply(other).evalAsking(silenceTimeout, script, keys, arguments));
+            return followed(
+                    other, servers.apply(other).scriptsAfterAsking().eval(silenceTimeout, script, keys, arguments));
         }
+        onMoved.accept(other);
         CompletableFuture<T> reply = send(other);
         topology.moved(slot, other); // not earlier: later commands must not overtake this one
         return reply;

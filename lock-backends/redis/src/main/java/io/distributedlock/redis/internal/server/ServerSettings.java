@@ -1,11 +1,23 @@
 package io.distributedlock.redis.internal.server;
 
+import io.distributedlock.redis.internal.connection.GracePeriod;
+import io.distributedlock.redis.internal.connection.ScriptExecutor;
 import io.distributedlock.redis.internal.connection.Timing;
+import java.time.Duration;
+import java.util.function.Consumer;
 
 /**
  * The settings shared by all servers of a backend.
  *
  * @param minReplicaAcks how many replicas must have a grant
  * @param batching whether a script may span locks on a connection that has proved this to be safe
+ * @param lossListener see {@code LockBackend#onPossibleLoss}
  */
-public record ServerSettings(LockKeys keys, int minReplicaAcks, boolean batching, Timing timing) {}
+public record ServerSettings(
+        LockKeys keys, int minReplicaAcks, boolean batching, Timing timing, Consumer<Duration> lossListener) {
+
+    /** Creates the grace period of one server. */
+    public GracePeriod gracePeriod(ScriptExecutor connection, boolean isFirstServer) {
+        return new GracePeriod(connection, keys.marker("unused"), timing, isFirstServer, lossListener);
+    }
+}

@@ -1,0 +1,169 @@
+package io.distributedlock.redis.internal.connection;
+
+import io.distributedlock.spi.support.Causes;
+import java.time.Duration;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The pause of this instance's claims after its server has restarted or was replaced (ADR 0046). That server may lack
+ * locks whose holders still work. They have lost their connections too, and use the time to reclaim their locks.
+ */
+public final class GracePeriod implements ConnectionListener {
+
+    /** A holder retries a failed renewal within 1.5 s. In a Cluster, it may need two retries to find the server. */
+    private static final Duration LENGTH = Duration.ofSeconds(3);
+
+    /** If the former server hung, a holder's attempt to connect may hang too, and must time out first. */
+    private static final Duration LENGTH_AFTER_SILENCE = LENGTH.plus(RedisTimeouts.CONNECT);
+
+    /** The arguments of a script that can grant a lock to the application, and is not sent during the period. */
+    public interface Granting extends Supplier<String[]> {}
+
+    private final ServerIdentity server;
+    private final Timing timing;
+    private final Consumer<Duration> listener;
+    private final Queue<CompletableFuture<Void>> heldBack = new ConcurrentLinkedQueue<>();
+
+    /** Periods overlap if the server changes again. */
+    private final AtomicInteger running = new AtomicInteger();
+
+    private volatile boolean wasSilent;
+
+    /**
+     * Creates an instance for a server that has no connection yet.
+     *
+     * @param unusedKey a key that the user may write, and that no script sets
+     * @param isFirstServer false if even the first connection leads to a server that has replaced another
+     * @param listener see {@code LockBackend#onPossibleLoss}
+     */
+    public GracePeriod(
+            ScriptExecutor executor,
+            String unusedKey,
+            Timing timing,
+            boolean isFirstServer,
+            Consumer<Duration> listener) {
+        this.server = new ServerIdentity(executor, unusedKey, timing, isFirstServer, this::compared);
+        this.timing = timing;
+        this.listener = listener;
+    }
+
+    /** Returns an executor that holds back {@link Granting} scripts, and later sends them in their order. */
+    public ScriptExecutor guard(ScriptExecutor executor) {
+        return new ScriptExecutor() {
+            @Override
+            public <T> CompletableFuture<T> eval(
+                    Duration silenceTimeout, Script script, String[] keys, Supplier<String[]> arguments) {
+                if (!(arguments instanceof Granting)) {
+                    return executor.eval(silenceTimeout, script, keys, arguments);
+                }
+                return executor.<T>eval(silenceTimeout, script, keys, () -> unlessHeldBack(arguments))
+                        .exceptionallyCompose(failure -> Causes.contain(failure, HeldBack.class::isInstance)
+                                ? whenOver().thenCompose(over -> eval(silenceTimeout, script, keys, arguments))
+                                : CompletableFuture.failedFuture(failure));
+            }
+        };
+    }
+
+    /** Called when a script is sent, because the connection may not have been open when it was queued. */
+    private String[] unlessHeldBack(Supplier<String[]> arguments) {
+        if (!server.isSettled() || isRunning()) {
+            throw new HeldBack();
+        }
+        return arguments.get();
+    }
+
+    /** Fails if the server takes no writes. */
+    private CompletableFuture<Void> whenOver() {
+        CompletableFuture<Void> turn = new CompletableFuture<>();
+        heldBack.add(turn);
+        server.whenSettled().whenComplete((settled, failure) -> {
+            if (failure != null || !isRunning()) {
+                letGo(failure);
+            }
+        });
+        return turn;
+    }
+
+    /** Takes only the scripts that wait now: they may be held back again. */
+    private void letGo(@Nullable Throwable failure) {
+        for (int left = heldBack.size(); left > 0; left--) {
+            CompletableFuture<Void> turn = heldBack.poll();
+            if (turn != null && failure == null) {
+                turn.complete(null);
+            } else if (turn != null && failure != null) {
+                turn.completeExceptionally(failure);
+            }
+        }
+    }
+
+    private void compared(boolean hasChanged) {
+        Duration length = wasSilent ? LENGTH_AFTER_SILENCE : LENGTH;
+        wasSilent = false;
+        if (hasChanged) {
+            running.incrementAndGet();
+            timing.alarms().set(length.toNanos(), () -> {
+                if (running.decrementAndGet() == 0) {
+                    letGo(null);
+                }
+            });
+            listener.accept(length);
+        }
+    }
+
+    /** Whether claims are held back although the server works. */
+    public boolean isRunning() {
+        return running.get() > 0;
+    }
+
+    /** Completes when {@link #hasBegunSince} can answer. Fails if the server takes no writes. */
+    public CompletableFuture<Void> whenServerIsKnown() {
+        return server.whenSettled();
+    }
+
+    /** Whether a request that was sent at this time went to a former server. */
+    public boolean hasBegunSince(long nanos) {
+        return server.hasChangedSince(nanos);
+    }
+
+    /** Also called when a node of a Cluster has been promoted, which leaves its connections open. */
+    @Override
+    public void connected() {
+        server.connected();
+    }
+
+    /** Holders must find the next server as early as claims do. A server that never took a write causes no loop. */
+    @Override
+    public void disconnected() {
+        if (server.isSettled()) {
+            listener.accept(Duration.ZERO);
+        }
+    }
+
+    @Override
+    public void unreachable(boolean isSilent) {
+        server.unreachable();
+        if (isSilent) {
+            wasSilent = true;
+        }
+    }
+
+    /** Fails the scripts that are held back. */
+    public void close() {
+        letGo(new IllegalStateException("The connection to Redis was closed"));
+    }
+
+    private static final class HeldBack extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        HeldBack() {
+            super(null, null, false, false);
+        }
+    }
+}

@@ -1,0 +1,143 @@
+package io.distributedlock.redis.internal.connection;
+
+import io.distributedlock.spi.support.Causes;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Finds out whether a new connection leads to the same server as the previous one, with {@code identify.lua}. */
+final class ServerIdentity {
+
+    private final ScriptExecutor executor;
+    private final String unusedKey;
+    private final Timing timing;
+    private final Consumer<Boolean> compared;
+
+    /** Whether the current connection's server has been compared, or is this instance's first one. */
+    private volatile boolean isSettled = true;
+
+    // guarded by this
+    private CompletableFuture<Void> answer = CompletableFuture.completedFuture(null);
+    private int lastRequest;
+    private boolean isUnsent;
+    private boolean expectsFirstServer;
+    private long connectedNanos;
+    private @Nullable Long changedNanos;
+
+    /** Empty if it is not known. Such a server differs from all others. */
+    private String id = "";
+
+    /** @param compared gets whether the server has changed, as soon as it takes writes */
+    ServerIdentity(
+            ScriptExecutor executor,
+            String unusedKey,
+            Timing timing,
+            boolean expectsFirstServer,
+            Consumer<Boolean> compared) {
+        this.executor = executor;
+        this.unusedKey = unusedKey;
+        this.timing = timing;
+        this.expectsFirstServer = expectsFirstServer;
+        this.compared = compared;
+    }
+
+    void connected() {
+        Runnable request;
+        synchronized (this) {
+            connectedNanos = timing.nanoTime();
+            isSettled = expectsFirstServer;
+            expectsFirstServer = false;
+            if (isUnsent) {
+                return;
+            }
+            request = nextRequest();
+        }
+        request.run();
+    }
+
+    /** An instance that starts during a restart is not the first at a new server. */
+    synchronized void unreachable() {
+        expectsFirstServer = false;
+    }
+
+    boolean isSettled() {
+        return isSettled;
+    }
+
+    /** Completes when the server has been compared, and fails if it takes no writes. A failed request is repeated. */
+    CompletableFuture<Void> whenSettled() {
+        Runnable request;
+        CompletableFuture<Void> next;
+        synchronized (this) {
+            if (!answer.isCompletedExceptionally()) {
+                return answer;
+            }
+            request = nextRequest();
+            next = answer;
+        }
+        request.run();
+        return next;
+    }
+
+    /** Whether the connection that led to the last change of the server was opened after this time. */
+    synchronized boolean hasChangedSince(long nanos) {
+        return changedNanos != null && changedNanos - nanos > 0;
+    }
+
+    /** The caller runs the result outside the monitor. */
+    private Runnable nextRequest() {
+        int number = ++lastRequest;
+        isUnsent = true;
+        answer = answer.isDone() ? new CompletableFuture<>() : answer;
+        return () -> identify(unusedKey)
+                .exceptionallyCompose(
+                        failure -> isOfOtherNode(failure) ? identify() : CompletableFuture.failedFuture(failure))
+                .whenComplete((reply, failure) -> replied(number, reply, failure));
+    }
+
+    /** A node of a Cluster that is down says so instead, as it does for 2 s after its restart. */
+    private static boolean isOfOtherNode(Throwable failure) {
+        Throwable reply = Causes.root(failure);
+        return Redirect.of(reply) != null || String.valueOf(reply.getMessage()).contains("Hash slot not served");
+    }
+
+    private CompletableFuture<String> identify(String... keys) {
+        return executor.eval(RedisTimeouts.REPLY, Script.IDENTIFY, keys, () -> {
+            synchronized (this) {
+                isUnsent = false;
+            }
+            return new String[0];
+        });
+    }
+
+    private void replied(int request, @Nullable String reply, @Nullable Throwable failure) {
+        boolean hasChanged;
+        synchronized (this) {
+            if (request != lastRequest) {
+                return; // sent on an earlier connection
+            }
+            hasChanged = reply != null && !isSettled && (reply.isEmpty() || !reply.equals(id));
+            id = reply == null ? id : reply;
+            changedNanos = hasChanged ? Long.valueOf(connectedNanos) : changedNanos;
+        }
+        if (failure == null) {
+            compared.accept(hasChanged); // before any claim can pass
+        }
+        CompletableFuture<Void> waiting;
+        synchronized (this) {
+            if (request != lastRequest) {
+                return;
+            }
+            isUnsent = false;
+            isSettled = failure == null;
+            waiting = answer;
+            answer =
+                    failure == null ? CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(failure);
+        }
+        if (failure == null) {
+            waiting.complete(null);
+        } else {
+            waiting.completeExceptionally(failure);
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package io.distributedlock.engine;
+
+import io.distributedlock.spi.LockBackend;
+import java.time.Duration;
+
+/**
+ * Reacts when the store may have lost its locks (ADR 0046). All leases are renewed at once. While the backend holds
+ * back claims, their callers' wait time stands still, and the store does not count as down.
+ */
+final class Recovery {
+
+    private final LockBackend backend;
+    private final Watchdog watchdog;
+    private final LocalQueues queues;
+    private final Outages outages;
+    private final EngineClock clock;
+
+    /** When the last pause ends, on the monotonic clock. */
+    private volatile long pauseEnds;
+
+    Recovery(LockBackend backend, Watchdog watchdog, LocalQueues queues, Outages outages, EngineClock clock) {
+        this.backend = backend;
+        this.watchdog = watchdog;
+        this.queues = queues;
+        this.outages = outages;
+        this.clock = clock;
+        this.pauseEnds = clock.nanos();
+    }
+
+    /** See {@link LockBackend#onPossibleLoss}. */
+    void begin(Duration pause) {
+        watchdog.renewAll();
+        if (!pause.isZero()) {
+            long now = clock.nanos();
+            synchronized (this) {
+                pauseEnds = now + Math.max(pause.toNanos(), pauseEnds - now);
+            }
+            queues.waiters().forEach(waiter -> applyTo(waiter, now));
+        }
+    }
+
+    /** Extends a caller's wait by the rest of the pause, if that concerns its lock. */
+    void applyTo(Waiter waiter, long now) {
+        long ends = pauseEnds;
+        if (ends - now > 0 && backend.isQueued(waiter.name())) {
+            waiter.pause(now, ends);
+            outages.granted(waiter.name()); // a pause begins with a write, which proves as much
+        }
+    }
+}
