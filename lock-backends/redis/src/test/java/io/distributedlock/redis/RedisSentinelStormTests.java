@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Replication is asynchronous, so a failover may lose recent grants, renewals and notes. */
+/** Replication is asynchronous, so a failover may lose notes, and grants that their holders must then reclaim. */
 @Tag("topologies")
 class RedisSentinelStormTests extends ClosingTests implements StormTests {
 

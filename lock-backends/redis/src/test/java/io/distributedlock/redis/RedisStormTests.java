@@ -48,12 +48,19 @@ class RedisStormTests extends ClosingTests implements StormTests {
         address = closedAfterTheTest(new TcpProxy(first.uri.getPort()));
         return Store.of(() -> servers.get(primary).stored.leftovers(), "redis://" + address.address(), first.namespace)
                 .withFault("failover", this::failOver)
+                .withLossyFault("restart without data", this::restart)
                 .withFault("stall", this::stall)
                 .withFault("loss of the subscriptions", this::killSubscriptions);
     }
 
     private void killSubscriptions() {
         servers.get(primary).commands().clientKill(KillArgs.Builder.typePubsub());
+    }
+
+    private void restart() {
+        SERVERS.kill(primary);
+        SERVERS.start(primary);
+        servers.get(1 - primary).follow(servers.get(primary));
     }
 
     private void stall() {

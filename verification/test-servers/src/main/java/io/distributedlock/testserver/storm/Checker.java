@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Finds the safety violations in a history. It uses no code of the library, and slowness cannot cause a finding. */
 final class Checker {
@@ -18,9 +19,16 @@ final class Checker {
 
     /**
      * The time from the start of a lossy failover until one lease after its end, when the last lease that the former
-     * primary granted has expired. It excuses conflicts of holds that begin within it, and the loss of notes across it.
+     * primary granted has expired. It excuses the loss of notes across it, and some conflicts of holds that begin within it.
+     *
+     * @param unaware the processes that could not pause their claims, one of which must be part of the conflict
      */
-    record Loss(long from, long until) {}
+    record Loss(long from, long until, Set<String> unaware) {
+
+        boolean overlaps(long start, long end) {
+            return start <= until && from <= end;
+        }
+    }
 
     private final List<Loss> losses;
     private final List<String> violations = new ArrayList<>();
@@ -53,7 +61,7 @@ final class Checker {
             open.removeIf(other -> other.until() <= hold.from());
             for (Hold other : open) {
                 if (hold.kind() == Kind.EXCLUSIVE || other.kind() == Kind.EXCLUSIVE) {
-                    report("Overlap", hold, other);
+                    report("Overlap", hold, List.of(other));
                 }
             }
             if (hold.kind() == Kind.PERMIT && open.size() >= PERMITS) {
@@ -72,9 +80,9 @@ final class Checker {
             Hold same = byToken.put(hold.token(), hold);
             Hold lowerBound = hold.kind() == Kind.EXCLUSIVE ? greatest : lastExclusive;
             if (same != null) {
-                report("Repeated token", hold, same);
+                report("Repeated token", hold, List.of(same));
             } else if (lowerBound != null && hold.token() < lowerBound.token()) {
-                report("Decreasing token", hold, lowerBound);
+                report("Decreasing token", hold, List.of(lowerBound));
             }
             if (greatest == null || hold.token() > greatest.token()) {
                 greatest = hold;
@@ -98,13 +106,18 @@ final class Checker {
         }
     }
 
-    private void report(String violation, Hold hold, Object earlier) {
-        if (!isLossBetween(hold.from(), hold.from())) {
+    private void report(String violation, Hold hold, List<Hold> earlier) {
+        boolean isExcused = losses.stream()
+                .filter(loss -> loss.overlaps(hold.from(), hold.from()))
+                .flatMap(loss -> loss.unaware().stream())
+                .anyMatch(process -> process.equals(hold.process())
+                        || earlier.stream().map(Hold::process).anyMatch(process::equals));
+        if (!isExcused) {
             violations.add(violation + ": " + hold + " after " + earlier);
         }
     }
 
     private boolean isLossBetween(long from, long until) {
-        return losses.stream().anyMatch(loss -> from <= loss.until() && loss.from() <= until);
+        return losses.stream().anyMatch(loss -> loss.overlaps(from, until));
     }
 }

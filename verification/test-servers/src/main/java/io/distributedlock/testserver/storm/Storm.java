@@ -17,12 +17,14 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
@@ -49,6 +51,10 @@ public final class Storm implements AutoCloseable {
     private final List<Instance> instances = new ArrayList<>();
     private final List<String> faults = new CopyOnWriteArrayList<>();
     private final List<Loss> losses = new CopyOnWriteArrayList<>();
+    private final List<Absence> absences = new CopyOnWriteArrayList<>();
+
+    /** A time in which a process may miss a failover, because it is starting or paused. */
+    private record Absence(String process, long from, long until) {}
 
     /**
      * Creates a storm.
@@ -107,7 +113,11 @@ public final class Storm implements AutoCloseable {
             instance.await(Command.PROCEED);
             Instance.sleep(next.get().delay());
             faults.add(next.get().fault() + " of " + instance.process());
+            long start = System.nanoTime();
             instance.suffer(next.get().fault(), next.get().length());
+            if (!next.get().fault().needsProxy) {
+                absences.add(new Absence(instance.process(), start, System.nanoTime() + StormProcess.LEASE.toNanos()));
+            }
         }
         return true;
     }
@@ -120,9 +130,10 @@ public final class Storm implements AutoCloseable {
             faults.add(fault.name());
             if (fault.losesWrites()) {
                 long start = System.nanoTime();
-                losses.add(new Loss(start, Long.MAX_VALUE)); // stays if the failover does not finish
+                losses.add(new Loss(start, Long.MAX_VALUE, Set.of())); // stays if the failover does not finish
                 fault.action().run();
-                losses.set(losses.size() - 1, new Loss(start, System.nanoTime() + StormProcess.LEASE.toNanos()));
+                losses.set(
+                        losses.size() - 1, new Loss(start, System.nanoTime() + StormProcess.LEASE.toNanos(), Set.of()));
                 Instance.sleep(StormProcess.LEASE);
             } else {
                 fault.action().run();
@@ -218,7 +229,23 @@ public final class Storm implements AutoCloseable {
 
     /** Returns the safety violations so far. */
     public List<String> violations() throws IOException {
-        return Checker.violations(History.read(directory), losses);
+        return Checker.violations(History.read(directory), losses());
+    }
+
+    private List<Loss> losses() {
+        return losses.stream()
+                .map(loss -> new Loss(loss.from(), loss.until(), unawareOf(loss)))
+                .toList();
+    }
+
+    /** The released version does not pause its claims after a failover. */
+    private Set<String> unawareOf(Loss loss) {
+        return Stream.concat(
+                        instances.stream().filter(Instance::isReleased).map(Instance::process),
+                        absences.stream()
+                                .filter(absence -> loss.overlaps(absence.from(), absence.until()))
+                                .map(Absence::process))
+                .collect(Collectors.toSet());
     }
 
     /** Asserts that there was no safety violation. */
@@ -235,7 +262,7 @@ public final class Storm implements AutoCloseable {
                         faults.size(),
                         faults);
         System.out.println(run);
-        assertThat(Checker.violations(history, losses)).as(run).isEmpty();
+        assertThat(Checker.violations(history, losses())).as(run).isEmpty();
     }
 
     @Override

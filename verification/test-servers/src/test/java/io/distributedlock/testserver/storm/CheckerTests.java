@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -73,9 +74,10 @@ class CheckerTests {
         notes.add(new NoteAccess("lock", 1, 0, 0, true));
         notes.add(new NoteAccess("lock", 2, 0, 20, true));
 
-        assertThat(violations(new Loss(15, 25))).isEmpty();
-        assertThat(violations(new Loss(5, 15))).containsExactly("Overlap");
-        assertThat(violations(new Loss(21, 40))).containsExactly("Overlap", "Lost note");
+        assertThat(violations(new Loss(15, 25, Set.of("first")))).isEmpty();
+        assertThat(violations(new Loss(15, 25, Set.of("second")))).containsExactly("Overlap");
+        assertThat(violations(new Loss(5, 15, Set.of("first")))).containsExactly("Overlap");
+        assertThat(violations(new Loss(21, 40, Set.of("first")))).containsExactly("Overlap", "Lost note");
     }
 
     @Test
