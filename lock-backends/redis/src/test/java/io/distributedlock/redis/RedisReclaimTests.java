@@ -1,5 +1,6 @@
 package io.distributedlock.redis;
 
+import io.distributedlock.election.LeaderElection;
 import static io.distributedlock.redis.TestClaims.claim;
 import static java.time.Duration.ZERO;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -99,6 +100,34 @@ class RedisReclaimTests extends AbstractRedisTests {
                                 && holder.fencingToken() == lease.fencingToken()));
         assertThat(held).extracting(Lease::release).containsOnly(ReleaseOutcome.RELEASED);
         assertThat(wanted).allMatch(request -> rival.tryAcquire(request).isPresent());
+    }
+
+    @Test
+    void leaderStaysLeaderInARestart() {
+        List<String> events = new CopyOnWriteArrayList<>();
+        LeaderElection.Listener listener = new LeaderElection.Listener() {
+            @Override
+            public void granted(String role, Lease leadership) {
+                events.add("granted");
+            }
+
+            @Override
+            public void revoked(String role, Lease leadership) {
+                events.add("revoked");
+            }
+        };
+        LeaderElection leader = closedAfterTheTest(new LeaderElection(engine(backend()), List.of("role"), listener));
+        leader.start();
+        await().until(() -> leader.isLeader("role"));
+        LockEngine other = engine(backend());
+        closedAfterTheTest(new LeaderElection(other, List.of("role"), listener)).start();
+        await().until(() -> other.inspect("leader:role").waiters().size() == 1);
+
+        restartWithoutData();
+
+        await().ignoreExceptions().until(() -> other.inspect("leader:role").waiters().size() == 1);
+        assertThat(leader.isLeader("role")).isTrue();
+        assertThat(events).containsExactly("granted");
     }
 
     @Test
