@@ -1,5 +1,6 @@
 package io.distributedlock.redis;
 
+import java.util.function.Supplier;
 import io.distributedlock.spi.LockClaim;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -12,10 +13,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest releases, which are sent again after a reconnect. During a failover, the old primary may confirm a release
- * that the new one never gets, and the lock would stay taken until its lease expires. A repeated release names its
- * holder, so it ends no other grant. But if the failover has lost the next grant too, it frees the lock while that
- * holder still works (ADR 0009).
+ * The latest releases, which are sent again after a restart or failover. The former server may have confirmed a release
+ * that the new one lacks, and the lock would stay taken until its lease expires. A repeated release names its holder,
+ * so it ends no other grant (ADR 0009).
  */
 final class RecentReleases {
 
@@ -27,12 +27,16 @@ final class RecentReleases {
         boolean isNeeded(long now) {
             return Duration.ofNanos(now - nanos).compareTo(claim.leaseTime()) < 0;
         }
+
+        Duration keepLeft(long now) {
+            Duration left = keep.minusNanos(now - nanos);
+            return left.isNegative() ? Duration.ZERO : left;
+        }
     }
 
     private final LongSupplier nanoTime;
     private final AtomicReferenceArray<@Nullable Release> latest = new AtomicReferenceArray<>(CAPACITY);
     private final AtomicInteger count = new AtomicInteger();
-    private final AtomicBoolean reconnected = new AtomicBoolean();
 
     RecentReleases(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
@@ -47,27 +51,10 @@ final class RecentReleases {
         return needed(nanoTime.getAsLong()).findAny().isPresent();
     }
 
-    void reconnected() {
-        reconnected.set(true);
-    }
-
-    /** Whether there has been a reconnect, and a release that it may have lost. */
-    boolean areToBeRepeated() {
-        if (reconnected.get() && !isAnyNeeded()) {
-            reconnected.set(false);
-        }
-        return reconnected.get();
-    }
-
-    /** @param release gets each claim, and what is left of the time for which its lock stays taken */
-    void repeatIfReconnected(BiConsumer<LockClaim, Duration> release) {
-        if (reconnected.get() && reconnected.getAndSet(false)) {
-            long now = nanoTime.getAsLong();
-            needed(now).forEach(recent -> {
-                Duration left = recent.keep.minusNanos(now - recent.nanos);
-                release.accept(recent.claim, left.isNegative() ? Duration.ZERO : left);
-            });
-        }
+    /** @param release gets each claim, and a source of the time for which its lock still stays taken */
+    void repeat(BiConsumer<LockClaim, Supplier<Duration>> release) {
+        needed(nanoTime.getAsLong())
+                .forEach(recent -> release.accept(recent.claim, () -> recent.keepLeft(nanoTime.getAsLong())));
     }
 
     private Stream<Release> needed(long now) {

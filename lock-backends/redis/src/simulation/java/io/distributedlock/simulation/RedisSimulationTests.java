@@ -113,7 +113,7 @@ class RedisSimulationTests {
         };
         return SimulatedRedis.backend(
                 settings -> new RedisStore.Connections(
-                        scripts, none, new ArrayList<>(), settings.gracePeriod(scripts, true)),
+                        scripts, none, settings.gracePeriod(scripts, true)),
                 DaemonThreads.timer("test-timer"),
                 Environment.SYSTEM);
     }

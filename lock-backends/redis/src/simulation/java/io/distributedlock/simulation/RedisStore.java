@@ -96,18 +96,14 @@ final class RedisStore extends Store implements Server.Observer {
 
     @Override
     AskingBackend connect(Host host) {
-        List<Runnable> onConnect = new ArrayList<>();
-        Commands commands = new Commands(host, server, simulation, () -> {
-            admit(host);
-            onConnect.forEach(Runnable::run);
-        });
+        Commands commands = new Commands(host, server, simulation, () -> admit(host));
         connections.put(host, commands);
         Subscriptions subscriptions = new Subscriptions(host, server, simulation);
         return SimulatedRedis.backend(
                 settings -> {
                     GracePeriod grace = settings.gracePeriod(commands, true);
                     commands.setListener(grace);
-                    return new Connections(grace.guard(commands), subscriptions, onConnect, grace);
+                    return new Connections(grace.guard(commands), subscriptions, grace);
                 },
                 host,
                 host);
@@ -290,7 +286,7 @@ final class RedisStore extends Store implements Server.Observer {
 
     /** A standalone server. */
     record Connections(
-            ScriptExecutor scripts, Subscription.Source subscriptions, List<Runnable> connected, GracePeriod grace)
+            ScriptExecutor scripts, Subscription.Source subscriptions, GracePeriod grace)
             implements RedisServers {
 
         @Override
@@ -305,11 +301,6 @@ final class RedisStore extends Store implements Server.Observer {
 
         @Override
         public void onStaleSubscription(Runnable action) {}
-
-        @Override
-        public void onConnect(Runnable action) {
-            connected.add(action);
-        }
 
         @Override
         public CompletableFuture<BackendStatus> check() {

@@ -342,14 +342,7 @@ class RedisClusterTests extends ClosingTests {
             replica.configSet("replica-read-only", "no");
             replica.flushall();
             replica.configSet("replica-read-only", "yes");
-            await().atMost(FAILOVER).pollInterval(Duration.ofSeconds(1)).until(() -> {
-                if (replica.role().get(0).equals("master")) {
-                    return true;
-                }
-                replica.clusterFailover(false);
-                return false;
-            });
-            CLUSTER.awaitStable();
+            promote(replica);
 
             Renewal.Renewed renewed =
                     (Renewal.Renewed) one.renew(List.of(grant)).join().get(0);
@@ -357,6 +350,31 @@ class RedisClusterTests extends ClosingTests {
             assertThat(replica.get(redis.keys.lock(name))).contains(" " + grant.token() + " ");
             grant = new LockGrant(grant.claim(), grant.token(), grant.tokens(), renewed.validFromNanos(), LONG);
         }
+    }
+
+    @Test
+    void releaseThatAFailoverHasLostIsRepeated() {
+        String name = names().get(0);
+        LockClaim released = claim(name, Duration.ofHours(1), Duration.ZERO);
+        held(one::acquire, released);
+        String value = at(redis.serverOf(name)).get(redis.keys.lock(name));
+        one.release(released, Duration.ZERO).join();
+        at(redis.serverOf(name)).set(redis.keys.lock(name), value); // as on a replica that lags
+
+        promote(at(redis.replicaOf(name)));
+
+        await().until(() -> one.acquire(claim(name, LONG, Duration.ZERO)).join().isPresent());
+    }
+
+    private static void promote(RedisCommands<String, String> replica) {
+        await().atMost(FAILOVER).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(1)).until(() -> {
+            if (replica.role().get(0).equals("master")) {
+                return true;
+            }
+            replica.clusterFailover(false);
+            return false;
+        });
+        CLUSTER.awaitStable();
     }
 
     @Test

@@ -199,32 +199,6 @@ class RedisFailoverTests extends AbstractRedisTests {
         await().atMost(TIMEOUT).until(() -> next.commands().exists(redis.queue("a")) == 0);
     }
 
-    @Test
-    @Tag("timing") // a stall causes further reconnects
-    void manyRepliesAfterAReconnectShareOneWriteThatChecksForThePrimary() {
-        RedisLockBackend backend = closedAfterTheTest(redis.backend());
-        LockClaim released = claim("released", LONG, LONG);
-        held(backend::acquire, released);
-        backend.release(released, Duration.ZERO).join();
-        redis.commands().clientKill(KillArgs.Builder.typeNormal().skipme());
-        Retry.untilReply(() -> backend.inspect("opens the next connection"));
-        long before = redis.calls("del");
-
-        List<CompletableFuture<Optional<LockGrant>>> asked;
-        server.pause();
-        try {
-            asked = IntStream.range(0, 1_000)
-                    .mapToObj(i -> backend.acquire(claim("lock-" + i, LONG, LONG)))
-                    .toList();
-        } finally {
-            server.resume();
-        }
-        asked.forEach(CompletableFuture::join);
-        backend.inspect("follows all writes").join();
-
-        assertThat(redis.calls("del") - before).as("one, and one per ping").isBetween(1L, 20L);
-    }
-
     /** Makes the second server a replica of the first, until the test ends. */
     private Redis replica() {
         Redis next = closedAfterTheTest(redis.at(NEXT.uri()));
