@@ -9,7 +9,7 @@ import io.distributedlock.memory.InMemoryLockBackend;
 import org.junit.jupiter.api.AfterEach;
 
 /**
- * An engine on virtual time with an in-memory store. Waiting callers use futures, so that the test's thread is free to
+ * An engine with leases of 15 s, on virtual time with an in-memory store. Waiting callers use futures, so that the test's thread is free to
  * advance the time.
  */
 abstract class EngineFixture {
@@ -17,8 +17,10 @@ abstract class EngineFixture {
     final ManualTime time = new ManualTime();
     final InMemoryLockBackend store = new InMemoryLockBackend(time, time::nanos);
     final SwitchableBackend backend = new SwitchableBackend(store);
-    final LockEngine engine = LockEngine.builder(backend).build(time.threads(), time.clock());
-    final LockEngine other = LockEngine.builder(store.anotherClient()).build(time.threads(), time.clock());
+    final LockEngine engine =
+            LockEngine.builder(backend).leaseTime(ofSeconds(15)).build(time.threads(), time.clock());
+    final LockEngine other =
+            LockEngine.builder(store.anotherClient()).leaseTime(ofSeconds(15)).build(time.threads(), time.clock());
 
     final LockRequest order = LockRequest.of("order:42").leaseTime(ofSeconds(15));
 

@@ -37,6 +37,7 @@ class PlainOnPostgresTests {
     void lockedRowCostsNoOtherHolderItsLock() throws Exception {
         try (JdbcLockBackend backend = database.backend(database, "stuck");
                 LockEngine locks = LockEngine.builder(backend)
+                        .leaseTime(Duration.ofSeconds(15))
                         .shutdownTimeout(Duration.ZERO)
                         .build();
                 Connection administrator = database.getConnection();

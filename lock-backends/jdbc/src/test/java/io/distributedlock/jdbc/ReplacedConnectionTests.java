@@ -38,7 +38,7 @@ class ReplacedConnectionTests {
 
     @Nested
     @Execution(ExecutionMode.CONCURRENT)
-    class WithDefaultLeases {
+    class WithLeasesOfFifteenSeconds {
 
         @RegisterExtension
         static final PostgresServerExtension postgres = PostgresServerExtension.own();
@@ -67,7 +67,9 @@ class ReplacedConnectionTests {
 
         private void assertLeaseIsRenewedAfter(Fault fault) throws Exception {
             try (JdbcLockBackend backend = new JdbcLockBackend(database, "test", TestDatabase.TABLE);
-                    LockEngine locks = LockEngine.builder(backend).build();
+                    LockEngine locks = LockEngine.builder(backend)
+                            .leaseTime(Duration.ofSeconds(15))
+                            .build();
                     Lease held = locks.acquire(LockRequest.of("order").waitTime(Duration.ofSeconds(30)))) {
                 long end = System.nanoTime() + held.remaining().plusSeconds(1).toNanos();
                 fault.happen(held);

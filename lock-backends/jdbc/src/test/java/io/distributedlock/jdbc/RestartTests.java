@@ -52,7 +52,9 @@ class RestartTests {
         void connect() {
             database().createTable();
             backend = database().backend(database(), "restart");
-            locks = LockEngine.builder(backend).build();
+            locks = LockEngine.builder(backend)
+                    .leaseTime(Duration.ofSeconds(15))
+                    .build();
             runJobs();
         }
 

@@ -127,7 +127,8 @@ class RedisPausedTests extends AbstractRedisTests {
     @ResourceLock(Resources.GLOBAL) // the renewal needs the CPU time that 20,000 calls leave
     void leasesAndThousandsOfWaitersOutliveAPause() {
         RedisLockBackend usual = closedAfterTheTest(redis.backend());
-        try (LockEngine engine = LockEngine.builder(usual).build()) {
+        try (LockEngine engine =
+                LockEngine.builder(usual).leaseTime(Duration.ofSeconds(15)).build()) {
             Lease kept = engine.acquire(LockRequest.of("kept"));
             server.pause();
             CompletableFuture<Void> resumed =

@@ -33,6 +33,7 @@ class RedisPlannedFailoverTests extends ClosingTests {
         SERVERS.disableAutomaticFailover();
         Redis redis = closedAfterTheTest(new Redis(SERVERS.uri()));
         LockEngine locks = closedAfterTheTest(LockEngine.builder(closedAfterTheTest(redis.backend()))
+                .leaseTime(Duration.ofSeconds(15))
                 .shutdownTimeout(Duration.ZERO)
                 .build());
         Queue<Lease> held = new ConcurrentLinkedQueue<>();

@@ -32,7 +32,7 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** An application with default settings and locks in its database. It holds ten locks, and keeps taking others. */
+/** An application with leases of 15 s and locks in its database. It holds ten locks, and keeps taking others. */
 final class BusyShop implements AutoCloseable {
 
     private static final int CALLERS = 4;
@@ -59,7 +59,11 @@ final class BusyShop implements AutoCloseable {
                 .web(WebApplicationType.NONE)
                 .bannerMode(Banner.Mode.OFF)
                 .registerShutdownHook(false)
-                .properties("spring.datasource.url=" + url, "lock.backend=jdbc", "lock.jdbc.initialize-schema=always")
+                .properties(
+                        "spring.datasource.url=" + url,
+                        "lock.backend=jdbc",
+                        "lock.jdbc.initialize-schema=always",
+                        "lock.lease-time=15s")
                 .run();
         pool = context.getBean(HikariDataSource.class);
         new JdbcTemplate(pool).execute("create table sale (id int primary key)");

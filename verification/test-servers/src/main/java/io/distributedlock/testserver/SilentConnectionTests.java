@@ -139,6 +139,7 @@ public abstract class SilentConnectionTests {
     private LockEngine engine(LockBackend backend) {
         LockEngine engine = closedAfterwards(LockEngine.builder(backend)
                 .waitTime(LONG_WAIT)
+                .leaseTime(Duration.ofSeconds(15))
                 .shutdownTimeout(Duration.ZERO)
                 .build());
         engine.acquire(LockRequest.of("first")).close();

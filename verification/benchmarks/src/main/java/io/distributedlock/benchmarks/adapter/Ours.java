@@ -29,6 +29,9 @@ final class Ours implements LockKinds {
 
     private static final String NAMESPACE = "bench";
 
+    /** The same as for the other libraries. */
+    private static final Duration LEASE_TIME = Duration.ofSeconds(15);
+
     private final LockBackend backend;
     private final LockEngine engine;
     private final Runnable closeClient;
@@ -40,7 +43,8 @@ final class Ours implements LockKinds {
     private Ours(LockBackend backend, UnaryOperator<LockEngineBuilder> options, Runnable closeClient) {
         this.closeClient = closeClient;
         this.backend = backend;
-        this.engine = options.apply(LockEngine.builder(backend).waitTime(Duration.ofMinutes(2)))
+        this.engine = options.apply(
+                        LockEngine.builder(backend).leaseTime(LEASE_TIME).waitTime(Duration.ofMinutes(2)))
                 .build();
         connect();
     }
@@ -63,8 +67,7 @@ final class Ours implements LockKinds {
     }
 
     static Ours onEtcd(String address, UnaryOperator<LockEngineBuilder> options) {
-        return new Ours(
-                new EtcdLockBackend(JetcdLocks.connect(address), "/locks", NAMESPACE, Duration.ofSeconds(15)), options);
+        return new Ours(new EtcdLockBackend(JetcdLocks.connect(address), "/locks", NAMESPACE, LEASE_TIME), options);
     }
 
     static Ours onDatabase(DataSource database) {

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  */
 final class Instances {
 
+    private static final Duration LEASE_TIME = Duration.ofSeconds(15);
     private static final String NAMESPACE = "bench";
     private static final int ETCD_CLIENTS = 10;
 
@@ -49,8 +50,8 @@ final class Instances {
                                 Client.builder().endpoints("http://" + address).build())
                         .limit(ETCD_CLIENTS)
                         .toList();
-                yield number -> new EtcdLockBackend(
-                        clients.get(number % ETCD_CLIENTS), "/locks", NAMESPACE, Duration.ofSeconds(15));
+                yield number ->
+                        new EtcdLockBackend(clients.get(number % ETCD_CLIENTS), "/locks", NAMESPACE, LEASE_TIME);
             }
             case POSTGRESQL -> number -> new JdbcLockBackend(Postgres.unpooled(address), NAMESPACE, "distributed_lock");
             case MARIADB, MYSQL -> throw new IllegalArgumentException("Growth is not measured on " + store);
@@ -66,7 +67,9 @@ final class Instances {
     List<LockEngine> first(int count) {
         int connected = engines.size();
         while (engines.size() < count) {
-            engines.add(LockEngine.builder(backends.apply(engines.size())).build());
+            engines.add(LockEngine.builder(backends.apply(engines.size()))
+                    .leaseTime(LEASE_TIME)
+                    .build());
         }
         for (int i = connected; i < count; i++) {
             LockRequest request = LockRequest.of("first:" + i).waitTime(Duration.ofSeconds(30));

@@ -47,6 +47,7 @@ record PlainRenewals(String name) implements Scenario {
         for (int connections : List.of(2, 10)) {
             try (var backend = new JdbcLockBackend(database, name + connections, "plain_lock", CLOCK, connections);
                     LockEngine locks = LockEngine.builder(backend)
+                            .leaseTime(TWO_LEASES.dividedBy(2))
                             .shutdownTimeout(Duration.ZERO)
                             .build()) {
                 rows.add(fill(locks, connections));
