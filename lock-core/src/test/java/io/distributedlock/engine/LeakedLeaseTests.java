@@ -14,6 +14,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 class LeakedLeaseTests extends EngineFixture {
@@ -32,11 +34,15 @@ class LeakedLeaseTests extends EngineFixture {
         logger.detachAppender(log);
     }
 
-    @Test
-    void leaseOpenForTenLeaseTimesIsReportedOnceWithItsCaller() {
-        try (Lease lease = engine.acquire(order)) {
+    @ParameterizedTest
+    @ValueSource(ints = {15, 45})
+    void leaseOpenForThirtyRenewalIntervalsIsReportedOnceWithItsCaller(int leaseSeconds) {
+        try (Lease lease = engine.acquire(order.leaseTime(ofSeconds(leaseSeconds)))) {
             time.pass(ofSeconds(149));
             assertThat(warnings()).isEmpty();
+            time.pass(ofSeconds(7));
+            assertThat(warnings()).hasSize(1);
+
             time.pass(ofMinutes(10));
             assertThat(lease.isHeld()).isTrue();
             assertThat(warnings())

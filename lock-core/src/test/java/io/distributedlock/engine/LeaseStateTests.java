@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.distributedlock.LossReason;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LeaseStateTests {
 
@@ -43,7 +45,7 @@ class LeaseStateTests {
 
     @Test
     void firstRenewalIsEarlierIfTheHostWasSuspendedBeforeTheGrant() {
-        ClockReading granted = new ClockReading(start.nanos(), start.wallMillis() + 8_000 + ROUNDING_MILLIS);
+        ClockReading granted = new ClockReading(start.nanos(), start.wallMillis() + 3_000 + ROUNDING_MILLIS);
 
         assertThat(new LeaseState(start, ofSeconds(30), granted).nanosUntilRenewal(granted))
                 .isEqualTo(ofSeconds(2).toNanos());
@@ -71,14 +73,16 @@ class LeaseStateTests {
         assertThat(lease.nanosLeft(at(ofSeconds(21)))).isEqualTo(ofSeconds(26).toNanos());
     }
 
-    @Test
-    void leaseIsRenewedAfterAThird() {
-        assertThat(lease.nanosUntilRenewal(start)).isEqualTo(ofSeconds(10).toNanos());
+    @ParameterizedTest
+    @CsvSource({"3, 1", "15, 5", "30, 5", "45, 5", "90, 10"})
+    void leaseIsRenewedAfterAThirdOrFiveSecondsOrANinth(int leaseSeconds, int intervalSeconds) {
+        assertThat(new LeaseState(start, ofSeconds(leaseSeconds), start).nanosUntilRenewal(start))
+                .isEqualTo(ofSeconds(intervalSeconds).toNanos());
     }
 
     @Test
-    void leaseIsRenewedAfterAThirdOfTheLastGrant() {
-        lease.renewed(at(ofSeconds(10)), ofSeconds(60), ROUND_TRIP, at(ofSeconds(11)));
+    void renewalIntervalFollowsTheLastGrant() {
+        lease.renewed(at(ofSeconds(10)), ofSeconds(180), ROUND_TRIP, at(ofSeconds(11)));
         assertThat(lease.nanosUntilRenewal(at(ofSeconds(11))))
                 .isEqualTo(ofSeconds(19).toNanos());
     }
@@ -126,10 +130,10 @@ class LeaseStateTests {
     }
 
     @Test
-    void renewalWithoutReplyIsRetriedAfterAnotherThird() {
+    void renewalWithoutReplyIsRetriedAfterAnotherInterval() {
         lease.renewalSent(at(ofSeconds(10)));
         assertThat(lease.nanosUntilRenewal(at(ofSeconds(10))))
-                .isEqualTo(ofSeconds(10).toNanos());
+                .isEqualTo(ofSeconds(5).toNanos());
     }
 
     @Test
@@ -221,16 +225,16 @@ class LeaseStateTests {
     void successorIsRenewedAsPlanned() {
         LeaseState successor = lease.copy(at(ofSeconds(1)));
         assertThat(successor.nanosUntilRenewal(at(ofSeconds(1))))
-                .isEqualTo(ofSeconds(9).toNanos());
-        assertThat(successor.renewalSlackNanos()).isEqualTo(ofSeconds(3).toNanos());
+                .isEqualTo(ofSeconds(4).toNanos());
+        assertThat(successor.renewalSlackNanos()).isEqualTo(ofMillis(1_500).toNanos());
     }
 
     @Test
     void renewalIsNotSentAgainWhileItsReplyIsDue() {
         assertThat(lease.next(at(ofSeconds(10)))).isEqualTo(LeaseState.Step.RENEW);
 
-        assertThat(lease.next(at(ofSeconds(16)))).isEqualTo(LeaseState.Step.NOTHING);
-        assertThat(lease.next(at(ofSeconds(20)))).isEqualTo(LeaseState.Step.RENEW);
+        assertThat(lease.next(at(ofSeconds(13)))).isEqualTo(LeaseState.Step.NOTHING);
+        assertThat(lease.next(at(ofSeconds(15)))).isEqualTo(LeaseState.Step.RENEW);
     }
 
     @Test

@@ -30,6 +30,21 @@ class RenewalTests extends EngineFixture {
         leases.forEach(Lease::close);
     }
 
+    /** Sentinel needs 30 s to notice that a primary has failed. */
+    @Test
+    void defaultLeaseOutlastsAFailoverThatBeginsJustBeforeARenewal() {
+        LockEngine defaults = LockEngine.builder(backend).build(time.threads(), time.clock());
+        try (Lease lease = defaults.acquire(LockRequest.of("report"))) {
+            time.pass(ofMillis(14_900));
+            backend.line = SwitchableBackend.Line.DOWN;
+            time.pass(ofSeconds(33));
+            backend.line = SwitchableBackend.Line.UP;
+            time.pass(ofSeconds(60));
+
+            assertThat(lease.isHeld()).isTrue();
+        }
+    }
+
     @Test
     void unknownRenewalDoesNotAffectOthersOfItsBatch() {
         Lease unconfirmed = engine.acquireAsync(LockRequest.of("silent").leaseTime(ofSeconds(15)))

@@ -48,6 +48,26 @@ class ShortenedLeaseTests extends EngineFixture {
     }
 
     @Test
+    void defaultLeaseThatNobodyChoseIsNotLogged() {
+        LockEngine defaults = LockEngine.builder(backend).build(time.threads(), time.clock());
+        try (Lease lease = defaults.acquire(LockRequest.of("report"))) {
+            time.pass(ofSeconds(5));
+            assertThat(lease.remaining()).isLessThanOrEqualTo(ofSeconds(6));
+        }
+        assertThat(log.list).noneMatch(event -> event.getFormattedMessage().contains("has a lease of"));
+    }
+
+    @Test
+    void leaseTimeOfTheEngineIsLogged() {
+        try (LockEngine longer =
+                        LockEngine.builder(backend).leaseTime(ofSeconds(60)).build(time.threads(), time.clock());
+                Lease lease = longer.acquire(LockRequest.of("report"))) {
+            time.pass(ofSeconds(5));
+        }
+        assertThat(log.list).anyMatch(event -> event.getFormattedMessage().contains("6s instead of 1m"));
+    }
+
+    @Test
     void leaseWithinSessionIsNotLogged() {
         try (Lease lease = engine.acquire(order.leaseTime(ofSeconds(1)))) {
             time.pass(ofSeconds(5));

@@ -15,6 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StuckHolderTests extends EngineFixture {
 
@@ -110,6 +112,18 @@ class StuckHolderTests extends EngineFixture {
         }
 
         assertThat(log.lines()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {15, 45})
+    void holderIsReportedAfterAMinute(int leaseSeconds) {
+        try (Lease stuck = hold(other)) {
+            callersTimeOutFor(55, stock.leaseTime(ofSeconds(leaseSeconds)));
+            assertThat(log.lines()).isEmpty();
+
+            callersTimeOutFor(10, stock.leaseTime(ofSeconds(leaseSeconds)));
+            assertThat(log.lines()).hasSize(1);
+        }
     }
 
     @Test

@@ -91,7 +91,7 @@ class TestLocksTests {
             Thread.onSpinWait();
         }
 
-        locks.advance(Duration.ofSeconds(20));
+        locks.advance(Duration.ofSeconds(50));
 
         assertThat(payment.join()).isEqualTo("shipped");
         crashed.close();

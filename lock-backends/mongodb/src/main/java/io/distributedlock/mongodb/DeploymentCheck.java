@@ -5,7 +5,9 @@ import com.mongodb.MongoException;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoDatabase;
 import io.distributedlock.internal.Durations;
+import io.distributedlock.internal.LeaseTimes;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,9 +23,9 @@ final class DeploymentCheck {
 
     /**
      * Renewals can fail for three election timeouts: the election may need two rounds, and the driver has to detect a
-     * frozen primary. Just before a renewal, slightly more than half of a lease remains.
+     * frozen primary. A fourth covers the lease's safety margin.
      */
-    private static final int ELECTION_TIMEOUTS_PER_LEASE = 6;
+    private static final int ELECTION_TIMEOUTS_PER_LEASE = 4;
 
     private static final String NEEDS_ROLE = ". This assumes MongoDB's defaults and no hidden members:"
             + " reading the configuration needs the role clusterMonitor";
@@ -108,7 +110,11 @@ final class DeploymentCheck {
     }
 
     private static Optional<String> shortLease(@Nullable Duration leaseTime, Duration electionTimeout) {
-        Duration needed = electionTimeout.multipliedBy(ELECTION_TIMEOUTS_PER_LEASE);
+        Duration failover = electionTimeout.multipliedBy(ELECTION_TIMEOUTS_PER_LEASE);
+        // The primary can fail just before a renewal.
+        Duration needed = failover.plus(LeaseTimes.renewalInterval(failover))
+                .plusMillis(999)
+                .truncatedTo(ChronoUnit.SECONDS);
         if (leaseTime == null || leaseTime.compareTo(needed) >= 0) {
             return Optional.empty();
         }

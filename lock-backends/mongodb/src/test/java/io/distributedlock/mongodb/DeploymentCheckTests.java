@@ -50,12 +50,23 @@ class DeploymentCheckTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"10000, 1m", "5000, 30s", "2600, 15600ms"})
+    @CsvSource({"20000, 89s", "10000, 45s", "5000, 25s", "2900, 16s"})
     void leaseTimeToSetFollowsTheElectionTimeout(int electionMillis, String leaseTime) {
         assertThat(findings("ddd", electionMillis, Duration.ofSeconds(15)))
                 .singleElement()
                 .asString()
                 .endsWith("Set lock.lease-time=" + leaseTime);
+    }
+
+    @Test
+    void defaultLeaseSuitsMongoDbsDefaults() {
+        Duration lease = Duration.ofSeconds(45);
+        Document router = new Document("msg", "isdbgrid").append("maxWireVersion", 17);
+
+        assertThat(findings("ddd", 10_000, lease)).isEmpty();
+        assertThat(findingsWithoutConfig(member(17).append("hosts", List.of("a:1", "b:1", "c:1")), lease))
+                .isEmpty();
+        assertThat(findingsWithoutConfig(router, lease)).isEmpty();
     }
 
     @Test
@@ -71,7 +82,7 @@ class DeploymentCheckTests {
                 .allMatch(finding -> finding.contains("clusterMonitor"))
                 .satisfiesExactly(
                         members -> assertThat(members).contains("3 voting members, 2 of them"),
-                        lease -> assertThat(lease).contains("lock.lease-time=1m"));
+                        lease -> assertThat(lease).contains("lock.lease-time=45s"));
     }
 
     @Test

@@ -100,16 +100,16 @@ class MongoReplicaSetTests {
     @Timeout(value = 5, unit = TimeUnit.MINUTES)
     @DisplayName("outlast MongoDB's default election timeout with the lease time that health names")
     void defaultElectionTimeout() throws Exception {
-        try (Lease held = one.acquire(LockRequest.of("outlasts").leaseTime(Duration.ofSeconds(60)));
+        try (Lease held = one.acquire(LockRequest.of("outlasts").leaseTime(Duration.ofSeconds(45)));
                 MongoLockBackend defaults =
                         new MongoLockBackend(client, "defaults", "test", "distributed_lock", Duration.ofSeconds(15))) {
             elections(10_000, 2_000);
             assertThat(defaults.check().get(1, TimeUnit.MINUTES).findings())
                     .singleElement()
                     .asString()
-                    .endsWith("Set lock.lease-time=1m");
-            // The next renewal is due when 34 s are left, so it falls into the election.
-            Duration beforeRenewal = Duration.ofSeconds(42);
+                    .endsWith("Set lock.lease-time=45s");
+            // The next renewal is due when 35.5 s are left, so it falls into the election.
+            Duration beforeRenewal = Duration.ofMillis(38_500);
             await().atMost(LONG).until(() -> held.remaining().compareTo(beforeRenewal) < 0);
             int primary = mongoDb.addresses().indexOf(primary());
 

@@ -81,7 +81,7 @@ class MongoRouterTests {
                     .ignoreExceptions()
                     .until(() -> backend.check().get().findings(), any -> true);
 
-            assertThat(findings).singleElement().asString().contains("lock.lease-time=1m");
+            assertThat(findings).singleElement().asString().contains("lock.lease-time=45s");
         }
     }
 }

@@ -3,6 +3,7 @@ package io.distributedlock.internal.job;
 import io.distributedlock.Lease;
 import io.distributedlock.LockLostException;
 import io.distributedlock.LockRequest;
+import io.distributedlock.internal.LeaseTimes;
 import io.distributedlock.internal.lease.EngineWiring;
 import java.time.Duration;
 import java.util.Objects;
@@ -28,8 +29,7 @@ final class InnerLocks {
     }
 
     /**
-     * Waits for two fifths of the lease time that the store grants, which is a little more than the renewal interval.
-     * The wait does not count towards the {@code maxHoldTime}.
+     * Waits a little longer than the renewal interval of the lease that the store grants. The wait does not count towards the {@code maxHoldTime}.
      *
      * @return {@code false} if the run must not start, because of a shutdown, an interrupt or the loss of its lock
      */
@@ -60,7 +60,11 @@ final class InnerLocks {
     private static long nanosLeft(EngineWiring engine, Lease lease, Duration requested, long waited) {
         lease.ensureHeld();
         long atLeast = engine.isRenewed(lease) ? 0 : POLL_INTERVAL.toNanos();
-        long ofGranted = engine.grantedLeaseTime(lease).toNanos() / 5 * 2 - waited;
-        return Math.min(requested.toNanos() / 5 * 2 - waited, Math.max(ofGranted, atLeast));
+        long ofGranted = waitNanos(engine.grantedLeaseTime(lease)) - waited;
+        return Math.min(waitNanos(requested) - waited, Math.max(ofGranted, atLeast));
+    }
+
+    private static long waitNanos(Duration leaseTime) {
+        return LeaseTimes.renewalIntervalNanos(leaseTime.toNanos()) * 6 / 5;
     }
 }

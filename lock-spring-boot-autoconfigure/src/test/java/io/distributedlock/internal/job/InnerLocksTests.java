@@ -79,7 +79,7 @@ class InnerLocksTests extends JobFixture {
 
     @Test
     void nextDueTimeWaitsToo() {
-        lock = lock.leaseTime(Duration.ofSeconds(60));
+        lock = lock.leaseTime(Duration.ofSeconds(180));
         die(DUE, dying -> holdInnerLockFor(Duration.ofSeconds(20)));
 
         standByAt(DUE.plusSeconds(60), this::workUnlessInnerLockIsTaken);
@@ -98,8 +98,8 @@ class InnerLocksTests extends JobFixture {
                 () -> remaining.complete(two.engine.current(JOB).orElseThrow().remaining()));
 
         await().until(remaining::isDone);
-        assertThat(remaining.join()).isBetween(Duration.ofMinutes(24), Duration.ofMinutes(25));
-        assertThat(two.sleptNanos).hasValue(Duration.ofMinutes(24).toNanos());
+        assertThat(remaining.join()).isBetween(Duration.ofMinutes(8), Duration.ofMinutes(9));
+        assertThat(two.sleptNanos).hasValue(Duration.ofMinutes(8).toNanos());
     }
 
     @Test
@@ -172,10 +172,10 @@ class InnerLocksTests extends JobFixture {
 
     /** A session keeps the lease short. A hand-over shortens it only until the first renewal, which may be late. */
     @ParameterizedTest
-    @CsvSource({"PT15S, PT10S", "PT5M, PT2M"})
+    @CsvSource({"PT15S, PT10S", "PT6M, PT48S"})
     @Tag("timing")
     void waitFollowsTheLeaseThatTheStoreRenews(Duration renewed, Duration expected) {
-        lock = lock.leaseTime(Duration.ofMinutes(5));
+        lock = lock.leaseTime(Duration.ofMinutes(6));
         die(DUE, dying -> {});
         ShortLeases client = new ShortLeases(store.anotherClient());
         Instance third = new Instance("third", client);
