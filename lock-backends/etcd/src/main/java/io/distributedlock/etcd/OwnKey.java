@@ -33,6 +33,9 @@ final class OwnKey {
     /** The claim has ended, and its key has to be deleted. */
     volatile boolean leaving;
 
+    /** When the minHoldTime of a released lock ends, on the monotonic clock; {@code null} unless the lock is kept. */
+    volatile @Nullable Long keptUntilNanos;
+
     private @Nullable CompletableFuture<Boolean> deletion;
 
     OwnKey(LockClaim claim, String lock, String key, long lease) {
