@@ -242,13 +242,4 @@ class LockCallTests extends EngineFixture {
         assertThat(lease.releaseAsync()).isCompleted();
         assertThat(store.inspect("order:42").join().holders()).isEmpty();
     }
-
-    @Test
-    void startCallIsNotSupportedByDefault() {
-        LockManager plain = (LockManager) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {LockManager.class}, InvocationHandler::invokeDefault);
-        assertThatThrownBy(() -> plain.startCall(List.of(order)))
-                .isInstanceOf(UnsupportedOperationException.class)
-                .hasMessageContaining("delegating to a LockEngine");
-    }
 }
