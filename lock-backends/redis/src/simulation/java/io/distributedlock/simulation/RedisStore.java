@@ -285,8 +285,7 @@ final class RedisStore extends Store implements Server.Observer {
     }
 
     /** A standalone server. */
-    record Connections(
-            ScriptExecutor scripts, Subscription.Source subscriptions, GracePeriod grace)
+    record Connections(ScriptExecutor scripts, Subscription.Source subscriptions, GracePeriod grace)
             implements RedisServers {
 
         @Override

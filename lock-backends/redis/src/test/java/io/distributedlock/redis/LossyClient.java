@@ -7,8 +7,10 @@ import io.distributedlock.redis.internal.server.RedisServers;
 import io.distributedlock.redis.internal.server.SingleServer;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
+import io.distributedlock.spi.Renewal;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -62,6 +64,10 @@ final class LossyClient implements AutoCloseable {
 
     CompletableFuture<Boolean> release(LockClaim claim) {
         return backend.release(claim, Duration.ZERO);
+    }
+
+    CompletableFuture<List<Renewal>> renew(List<LockGrant> grants) {
+        return backend.renew(grants);
     }
 
     /** Runs the acquire script once, like a client that resends it after a reconnect. */

@@ -367,13 +367,16 @@ class RedisClusterTests extends ClosingTests {
     }
 
     private static void promote(RedisCommands<String, String> replica) {
-        await().atMost(FAILOVER).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(1)).until(() -> {
-            if (replica.role().get(0).equals("master")) {
-                return true;
-            }
-            replica.clusterFailover(false);
-            return false;
-        });
+        await().atMost(FAILOVER)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> {
+                    if (replica.role().get(0).equals("master")) {
+                        return true;
+                    }
+                    replica.clusterFailover(false);
+                    return false;
+                });
         CLUSTER.awaitStable();
     }
 

@@ -238,8 +238,7 @@ class RedisHandOffTests extends AbstractRedisTests {
         LockGrant gone = held(one::acquire, claim("c", Duration.ofSeconds(10), Duration.ZERO));
         redis.commands().del(redis.keys.lock("c"));
 
-        List<Renewal> renewals = Renewals.renew(one.scripts, one.timing, List.of(brief, lengthy, gone), one.server)
-                .join();
+        List<Renewal> renewals = one.renew(List.of(brief, lengthy, gone)).join();
 
         assertThat(renewals.get(0))
                 .matches(renewal -> ((Renewal.Renewed) renewal).lease().equals(brief.lease()));

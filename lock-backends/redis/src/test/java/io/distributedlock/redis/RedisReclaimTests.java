@@ -1,6 +1,5 @@
 package io.distributedlock.redis;
 
-import io.distributedlock.election.LeaderElection;
 import static io.distributedlock.redis.TestClaims.claim;
 import static java.time.Duration.ZERO;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,10 +8,12 @@ import static org.awaitility.Awaitility.await;
 import io.distributedlock.Lease;
 import io.distributedlock.LockRequest;
 import io.distributedlock.ReleaseOutcome;
+import io.distributedlock.election.LeaderElection;
 import io.distributedlock.engine.LockEngine;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
 import io.distributedlock.spi.Renewal;
+import io.distributedlock.spi.support.LockTrial;
 import io.distributedlock.testserver.RedisServerExtension;
 import io.distributedlock.testserver.TcpProxy;
 import io.lettuce.core.KillArgs;
@@ -125,7 +126,8 @@ class RedisReclaimTests extends AbstractRedisTests {
 
         restartWithoutData();
 
-        await().ignoreExceptions().until(() -> other.inspect("leader:role").waiters().size() == 1);
+        await().ignoreExceptions()
+                .until(() -> other.inspect("leader:role").waiters().size() == 1);
         assertThat(leader.isLeader("role")).isTrue();
         assertThat(events).containsExactly("granted");
     }
@@ -182,6 +184,18 @@ class RedisReclaimTests extends AbstractRedisTests {
 
         assertThat(renew(backend, second)).isInstanceOf(Renewal.Renewed.class);
         assertThat(renew(backend, first)).isInstanceOf(Renewal.Renewed.class);
+    }
+
+    @Test
+    void healthCheckInTheSameHashSlotPreventsNoReclaim() {
+        RedisLockBackend backend = backend();
+        LockGrant grant = held(backend::acquire, claim("a", LONG, ZERO));
+        LockTrial.handsOff(backend(next.uri), redis.namesInSlotOf("a", 1).get(0))
+                .join();
+
+        failOver();
+
+        assertThat(renew(backend, grant)).isInstanceOf(Renewal.Renewed.class);
     }
 
     @Test

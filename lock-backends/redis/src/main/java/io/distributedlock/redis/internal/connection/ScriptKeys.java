@@ -16,6 +16,11 @@ public record ScriptKeys(String lock, String queue, String slotToken, String nam
         return all[6];
     }
 
+    /** Returns the keys for a lock that keeps its last token to itself. */
+    public ScriptKeys withoutSlotToken() {
+        return new ScriptKeys(lock, queue, nameToken, nameToken, holders, leases);
+    }
+
     /** Returns the keys for a script that needs no tombstone. */
     public String[] toArray() {
         return new String[] {lock, queue, slotToken, nameToken, holders, leases};

@@ -148,6 +148,8 @@ class RedisHealthCheckTests extends AbstractRedisTests {
         RedisURI uri = RedisURI.builder(redis.uri)
                 .withAuthentication("narrow", "secret")
                 .build();
+        assertThat(check(uri).findings()).singleElement().asString().contains("unknown", ": appendfsync;");
+        Acl.setUser(redis.commands(), "narrow", "-info");
         assertThat(check(uri).findings())
                 .singleElement()
                 .asString()
