@@ -92,7 +92,7 @@ final class Caller {
         LockRequest request = LockRequest.of("lock-" + name)
                 .template("lock")
                 .waitTime(waitTime)
-                .leaseTime(Duration.ofMillis(dice.oneOf(500, 3_000, 15_000)));
+                .leaseTime(Duration.ofMillis(dice.oneOf(500, 3_000, 15_000, 45_000)));
         if (mayHoldLong() && sometimes(Workload.MIN_HOLD_TIME)) {
             request = request.minHoldTime(Duration.ofMillis(dice.oneOf(300, 6_000)));
         } else if (sometimes(Workload.MAX_HOLD_TIME)) {

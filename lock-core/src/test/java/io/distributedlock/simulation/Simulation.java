@@ -19,7 +19,7 @@ final class Simulation {
     private static final long LONGEST_RECOVERY = Faults.HEALED + 660 * SECONDS;
 
     /** More than a lease and a lock-delay, on a clock that was set back. */
-    private static final long EXPIRY = 60 * SECONDS;
+    private static final long EXPIRY = 90 * SECONDS;
 
     final Scheduler scheduler = new Scheduler();
     final History history = new History(scheduler);
