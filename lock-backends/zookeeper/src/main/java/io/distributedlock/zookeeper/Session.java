@@ -37,6 +37,11 @@ record Session(
         return requests.confirm(paths.base());
     }
 
+    /** Contacts the server without a write, see {@link Heartbeat}. */
+    CompletableFuture<Reply> touch() {
+        return requests.touch(paths.base());
+    }
+
     /** Whether a new session has replaced the given one. Until then, the given one may still recover. */
     boolean hasEnded(long session) {
         long current = connection.sessionId();

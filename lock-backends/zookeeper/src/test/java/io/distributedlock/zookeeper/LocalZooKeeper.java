@@ -16,6 +16,7 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.DeleteRequest;
+import org.apache.zookeeper.proto.ExistsRequest;
 import org.apache.zookeeper.proto.GetChildren2Request;
 import org.apache.zookeeper.server.ContainerManager;
 import org.apache.zookeeper.server.DataTree;
@@ -45,6 +46,9 @@ final class LocalZooKeeper implements AutoCloseable {
     /** The kind of a delete that only confirms the session, see {@link Requests#confirm}. */
     static final String CONFIRM = "confirm";
 
+    /** The kind of the heartbeat's read, see {@link Requests#touch}. */
+    static final String TOUCH = "touch";
+
     /** The kind of a delete of an idle lock's node, see {@link LockNodeCache}. */
     static final String DELETE_IDLE = "deleteIdle";
 
@@ -68,10 +72,11 @@ final class LocalZooKeeper implements AutoCloseable {
         server = new ZooKeeperServer(directory.toFile(), directory.toFile(), tickMillis) {
             @Override
             public void submitRequestNow(Request request) {
+                String kind = kindOf(request);
                 if (!NOT_OURS.contains(request.type) && !isOfTheCleanup(request)) {
-                    requests.merge(kindOf(request), 1, Integer::sum);
+                    requests.merge(kind, 1, Integer::sum);
                     List<String> ofSession = recorded.get(request.sessionId);
-                    if (ofSession != null) {
+                    if (ofSession != null && !kind.equals(TOUCH)) {
                         ofSession.add(Request.op2String(request.type));
                     }
                 }
@@ -79,7 +84,7 @@ final class LocalZooKeeper implements AutoCloseable {
                 if (pause == null) {
                     super.submitRequestNow(request);
                 } else {
-                    pause.submit(kindOf(request), () -> super.submitRequestNow(request));
+                    pause.submit(kind, () -> super.submitRequestNow(request));
                 }
             }
 
@@ -179,6 +184,7 @@ final class LocalZooKeeper implements AutoCloseable {
     Map<String, Integer> foregroundRequests() {
         Map<String, Integer> since = requests();
         since.remove(CONFIRM);
+        since.remove(TOUCH);
         since.remove(DELETE_IDLE);
         return since;
     }
@@ -200,11 +206,15 @@ final class LocalZooKeeper implements AutoCloseable {
     }
 
     private static String kindOf(Request request) {
-        if (request.type != OpCode.delete) {
-            return Request.op2String(request.type);
-        }
         String path;
         try {
+            if (request.type == OpCode.exists
+                    && request.readRequestRecord(ExistsRequest::new).getPath().endsWith("/#/#")) {
+                return TOUCH;
+            }
+            if (request.type != OpCode.delete) {
+                return Request.op2String(request.type);
+            }
             path = request.readRequestRecord(DeleteRequest::new).getPath();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -216,7 +226,7 @@ final class LocalZooKeeper implements AutoCloseable {
         return path.contains("#") ? "delete" : DELETE_IDLE;
     }
 
-    /** Returns a live list of the kinds of requests that a session sends from now on, in their order. */
+    /** Returns a live list of the kinds of requests that a session sends from now on, except {@link #TOUCH}. */
     List<String> record(long session) {
         List<String> kinds = new CopyOnWriteArrayList<>();
         recorded.put(session, kinds);

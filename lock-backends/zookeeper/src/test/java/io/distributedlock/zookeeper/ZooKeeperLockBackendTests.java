@@ -194,7 +194,9 @@ class ZooKeeperLockBackendTests {
 
         assertThat(get(one.renew(grants))).hasSize(50).allMatch(Renewal.Renewed.class::isInstance);
 
-        assertThat(server.requests()).isEqualTo(Map.of(LocalZooKeeper.CONFIRM, 1));
+        Map<String, Integer> requests = server.requests();
+        requests.remove(LocalZooKeeper.TOUCH);
+        assertThat(requests).isEqualTo(Map.of(LocalZooKeeper.CONFIRM, 1));
     }
 
     @Test

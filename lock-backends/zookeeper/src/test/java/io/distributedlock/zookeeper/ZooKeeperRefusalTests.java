@@ -14,6 +14,7 @@ import io.distributedlock.spi.LockGrant;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -150,10 +151,9 @@ class ZooKeeperRefusalTests {
         get(backend.release(claim, Duration.ZERO));
 
         assertThat(backend.claims()).isZero();
-        assertThat(server.requests().values().stream()
-                        .mapToInt(Integer::intValue)
-                        .sum())
-                .isLessThan(FEW);
+        Map<String, Integer> requests = server.requests();
+        requests.remove(LocalZooKeeper.TOUCH);
+        assertThat(requests.values().stream().mapToInt(Integer::intValue).sum()).isLessThan(FEW);
     }
 
     private ZooKeeperLockBackend backend(String address) {

@@ -8,13 +8,16 @@ import static io.distributedlock.zookeeper.BackendCalls.release;
 import static io.distributedlock.zookeeper.BackendCalls.waitingClaim;
 import static io.distributedlock.zookeeper.LocalZooKeeper.CONFIRM;
 import static io.distributedlock.zookeeper.LocalZooKeeper.DELETE_IDLE;
+import static io.distributedlock.zookeeper.LocalZooKeeper.TOUCH;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
+import io.distributedlock.spi.Renewal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -89,6 +92,7 @@ class ZooKeeperRequestTests {
         await().untilAsserted(() -> assertThat(server.children(base)).isEmpty());
         Map<String, Integer> requests = server.requests();
         requests.remove(CONFIRM);
+        requests.remove(TOUCH);
         assertThat(requests).isEqualTo(Map.of("delete", 1, DELETE_IDLE, 1));
     }
 
@@ -156,8 +160,56 @@ class ZooKeeperRequestTests {
                 release(holder, claim);
             }
             server.requests();
+            long idleSince = System.nanoTime();
             await().pollDelay(Duration.ofMillis(500)).until(() -> true);
-            assertThat(server.requests().keySet()).isSubsetOf(DELETE_IDLE);
+            Map<String, Integer> idle = server.requests();
+            long idleTenths = (System.nanoTime() - idleSince) / (session.toNanos() / 10);
+            assertThat(idle.keySet()).isSubsetOf(DELETE_IDLE, TOUCH);
+            assertThat(idle.get(TOUCH)).isBetween(1, (int) idleTenths + 1);
+        }
+    }
+
+    @Test
+    @Tag("timing")
+    void anInstanceThatHasOnlyReadKeepsInContactSoThatItsFirstLeaseIsNotShortened() throws Exception {
+        Duration session = Duration.ofSeconds(2);
+        try (ZooKeeperLockBackend idle = new ZooKeeperLockBackend(
+                new ZooKeeperSettings(server.address(), session, session, "/locks", namespace))) {
+            get(idle.inspect(LOCK));
+            await().pollDelay(session.dividedBy(2)).until(() -> true);
+            long before = System.nanoTime();
+
+            LockGrant grant = grant(idle, claim(LOCK).withLeaseTime(Duration.ofMillis(1_100)));
+
+            assertThat(grant.validFromNanos() - before).isNotNegative();
+        }
+    }
+
+    /** A follower would accept the second claim just the same, although the leader is about to expire the session. */
+    @Test
+    @Tag("timing")
+    void aLeaseThatBeginsAfterASilenceEndsBeforeTheSessionCanUntilContactIsRestored() throws Exception {
+        Duration session = Duration.ofSeconds(6);
+        try (ZooKeeperLockBackend silent = new ZooKeeperLockBackend(
+                new ZooKeeperSettings(server.address(), session, session, "/locks", namespace))) {
+            release(silent, grant(silent, claim(LOCK)).claim());
+            List<String> sent = server.record(silent.session());
+            PausedSession pause = server.pause(silent.session(), "create2");
+            silent.acquire(claim("first"));
+            pause.awaitPause();
+            long earliestExpiry = System.nanoTime() + session.toNanos();
+            await().pollDelay(Duration.ofMillis(2_200)).until(() -> true);
+            long before = System.nanoTime();
+            CompletableFuture<Optional<LockGrant>> second = silent.acquire(claim("second"));
+            await().until(() -> Collections.frequency(sent, "create2") == 2);
+
+            pause.resume();
+
+            LockGrant grant = get(second).orElseThrow();
+            assertThat(grant.validFromNanos() + grant.lease().toNanos() - earliestExpiry)
+                    .isNotPositive();
+            await().until(() -> get(silent.renew(List.of(grant))).get(0) instanceof Renewal.Renewed renewed
+                    && renewed.validFromNanos() - before > 0);
         }
     }
 
@@ -177,6 +229,7 @@ class ZooKeeperRequestTests {
                 .isNotNegative();
         Map<String, Integer> requests = server.requests();
         requests.remove(DELETE_IDLE);
+        requests.remove(TOUCH);
         assertThat(requests).containsOnlyKeys("delete", CONFIRM).containsEntry("delete", 1);
         // On a slow machine, the first holder sends a heartbeat, too.
         assertThat(requests.get(CONFIRM)).isBetween(1, 2);
