@@ -4,6 +4,7 @@ import io.distributedlock.spi.LockBackend;
 import io.distributedlock.testserver.SilentConnectionTests;
 import io.distributedlock.testserver.ZooKeeperServerExtension;
 import java.net.URI;
+import java.time.Duration;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class ZooKeeperSilentConnectionTests extends SilentConnectionTests {
@@ -18,12 +19,6 @@ class ZooKeeperSilentConnectionTests extends SilentConnectionTests {
 
     @Override
     protected LockBackend backend(String address, String namespace) {
-        return new ZooKeeperLockBackend(ZooKeeperSettings.of(address, namespace));
-    }
-
-    /** The client's read timeout and a lease both last two thirds of the session timeout. */
-    @Override
-    protected boolean reconnectsWithinALease() {
-        return false;
+        return new ZooKeeperLockBackend(new ZooKeeperSettings(address, Duration.ofSeconds(30), Duration.ofSeconds(3), "/locks", namespace));
     }
 }

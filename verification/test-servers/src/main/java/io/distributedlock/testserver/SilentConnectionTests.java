@@ -45,11 +45,6 @@ public abstract class SilentConnectionTests {
     /** Returns a new backend with its own connections, which it opens to this {@code host:port}. */
     protected abstract LockBackend backend(String address, String namespace) throws Exception;
 
-    /** Whether the client replaces a silent connection before its locks expire. */
-    protected boolean reconnectsWithinALease() {
-        return true;
-    }
-
     /** Closes a resource after the test, before those that were added earlier. */
     protected final <T extends AutoCloseable> T closedAfterwards(T resource) {
         resources.push(resource);
@@ -90,15 +85,10 @@ public abstract class SilentConnectionTests {
         await("call with a long wait time").atMost(TIMEOUT).until(call::isDone);
         await("call without a time limit").atMost(TIMEOUT).until(locked::isDone);
         await("election").atMost(TIMEOUT).until(() -> standby.isLeader("billing"));
-        if (reconnectsWithinALease()) {
-            await("renewal")
-                    .atMost(TIMEOUT)
-                    .until(() -> held.isHeld()
-                            && System.nanoTime()
-                                            + held.remaining().minusSeconds(1).toNanos()
-                                            - endWithoutRenewal
-                                    > 0);
-        }
+        await("renewal")
+                .atMost(TIMEOUT)
+                .until(() -> held.isHeld()
+                        && System.nanoTime() + held.remaining().minusSeconds(1).toNanos() - endWithoutRenewal > 0);
         assertThat(call).isCompleted();
         assertThat(locked).isCompleted();
     }
