@@ -23,8 +23,13 @@ class ZooKeeperFixture implements BackendFixture {
     ZooKeeperFixture(LocalZooKeeper server) throws Exception {
         this.server = server;
         proxy = new TcpProxy(server.port());
-        one = new ZooKeeperLockBackend(ZooKeeperSettings.of(proxy.address(), namespace));
-        two = new ZooKeeperLockBackend(ZooKeeperSettings.of(server.address(), namespace));
+        one = new ZooKeeperLockBackend(settings(proxy.address()));
+        two = new ZooKeeperLockBackend(settings(server.address()));
+    }
+
+    /** A short session, because some clauses wait for its end. */
+    private ZooKeeperSettings settings(String address) {
+        return new ZooKeeperSettings(address, Duration.ofSeconds(10), Duration.ofSeconds(3), "/locks", namespace);
     }
 
     @Override

@@ -48,7 +48,7 @@ class ZooKeeperLockBackendTests {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        server = new LocalZooKeeper(directory, 1000).start();
+        server = new LocalZooKeeper(directory, 2000).start(); // the default tick
     }
 
     @AfterAll
@@ -86,8 +86,7 @@ class ZooKeeperLockBackendTests {
 
     @Test
     void aLongLeaseIsCappedAtTwoThirdsOfTheSession() throws Exception {
-        assertThat(grant(one, claim("long")).lease())
-                .isEqualTo(Duration.ofSeconds(10).multipliedBy(2).dividedBy(3));
+        assertThat(grant(one, claim("long")).lease()).isEqualTo(Duration.ofSeconds(20));
     }
 
     @Test
@@ -217,11 +216,12 @@ class ZooKeeperLockBackendTests {
 
     @Test
     @Tag("timing")
-    void aHealthCheckShowsTheNegotiatedSessionAndWhatIsWrongWithIt() throws Exception {
-        assertThat(get(one.check()).deadHolderForgottenAfter()).isEqualTo(Duration.ofSeconds(10));
+    void aHealthCheckShowsTheNegotiatedSessionAndWhatIsWrongWithIt(@TempDir Path directory) throws Exception {
+        assertThat(get(one.check()).deadHolderForgottenAfter()).isEqualTo(Duration.ofSeconds(30));
         assertThat(get(one.check()).findings()).isEmpty();
-        try (ZooKeeperLockBackend hasty = withSession(Duration.ofSeconds(1));
-                ZooKeeperLockBackend lazy = withSession(Duration.ofMinutes(10))) {
+        try (LocalZooKeeper quick = new LocalZooKeeper(directory, 1000).start();
+                ZooKeeperLockBackend hasty = withSession(quick, Duration.ofSeconds(1));
+                ZooKeeperLockBackend lazy = withSession(server, Duration.ofMinutes(10))) {
             assertThat(get(hasty.check()).findings())
                     .hasSize(2)
                     .anyMatch(finding -> finding.contains("of 1s") && finding.contains("minSessionTimeout"))
@@ -229,7 +229,7 @@ class ZooKeeperLockBackendTests {
             assertThat(get(lazy.check()).findings())
                     .singleElement()
                     .asString()
-                    .contains("of 10m ", "granted 20s", "maxSessionTimeout");
+                    .contains("of 10m ", "granted 40s", "maxSessionTimeout");
         }
     }
 
@@ -276,8 +276,8 @@ class ZooKeeperLockBackendTests {
         tree.getNode(base + "/alone").removeChild("a-foreign-node");
     }
 
-    private ZooKeeperLockBackend withSession(Duration timeout) {
+    private ZooKeeperLockBackend withSession(LocalZooKeeper at, Duration timeout) {
         return new ZooKeeperLockBackend(new ZooKeeperSettings(
-                server.address(), timeout, Duration.ofSeconds(20), ZooKeeperSettings.DEFAULT_ROOT, namespace));
+                at.address(), timeout, Duration.ofSeconds(20), ZooKeeperSettings.DEFAULT_ROOT, namespace));
     }
 }

@@ -4,7 +4,6 @@ import io.distributedlock.spi.LockBackend;
 import io.distributedlock.testserver.SilentConnectionTests;
 import io.distributedlock.testserver.ZooKeeperServerExtension;
 import java.net.URI;
-import java.time.Duration;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class ZooKeeperSilentConnectionTests extends SilentConnectionTests {
@@ -19,6 +18,6 @@ class ZooKeeperSilentConnectionTests extends SilentConnectionTests {
 
     @Override
     protected LockBackend backend(String address, String namespace) {
-        return new ZooKeeperLockBackend(new ZooKeeperSettings(address, Duration.ofSeconds(30), Duration.ofSeconds(3), "/locks", namespace));
+        return new ZooKeeperLockBackend(ZooKeeperSettings.of(address, namespace));
     }
 }
