@@ -11,6 +11,7 @@ final class PendingClaim {
     private final ClockReading since;
     private final long arrivals;
     private volatile boolean withdrawn;
+    private volatile boolean inconclusive;
     private volatile @Nullable Throwable lastFailure;
 
     PendingClaim(LockClaim claim, ClockReading since, long arrivals) {
@@ -53,6 +54,18 @@ final class PendingClaim {
 
     boolean isWithdrawn() {
         return withdrawn;
+    }
+
+    /**
+     * Records that its refusal may be due to a withdrawn claim of this instance. Its callers get a new claim, because
+     * a late removal of this one could release a grant with the same holder.
+     */
+    void markInconclusive() {
+        inconclusive = true;
+    }
+
+    boolean isInconclusive() {
+        return inconclusive;
     }
 
     void failed(Throwable failure) {

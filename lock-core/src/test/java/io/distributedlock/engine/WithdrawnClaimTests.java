@@ -8,6 +8,7 @@ import io.distributedlock.Lease;
 import io.distributedlock.LockNotAcquiredException;
 import io.distributedlock.LockRequest;
 import io.distributedlock.engine.SwitchableBackend.Line;
+import io.distributedlock.spi.LockClaim;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +33,10 @@ class WithdrawnClaimTests extends EngineFixture {
     @Test
     void freeLockIsGranted() {
         assertThat(callAfterAWithdrawal()).isCompleted();
+        assertThat(backend.acquires)
+                .filteredOn(claim -> claim.name().equals(order.name()))
+                .extracting(LockClaim::holder)
+                .doesNotHaveDuplicates();
     }
 
     @Test

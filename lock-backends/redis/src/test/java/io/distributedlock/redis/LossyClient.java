@@ -2,7 +2,6 @@ package io.distributedlock.redis;
 
 import io.distributedlock.redis.internal.connection.ConnectionProvider;
 import io.distributedlock.redis.internal.connection.Subscription;
-import io.distributedlock.redis.internal.connection.Timing;
 import io.distributedlock.redis.internal.server.RedisServers;
 import io.distributedlock.redis.internal.server.SingleServer;
 import io.distributedlock.spi.LockClaim;
@@ -25,8 +24,6 @@ final class LossyClient implements AutoCloseable {
 
     private final RedisLockBackend backend;
     final LockScripts scripts;
-    final Timing timing;
-    final RedisServers server;
     final String channel;
     private volatile Delivery delivery = (message, inbox) -> inbox.accept(message);
 
@@ -39,8 +36,6 @@ final class LossyClient implements AutoCloseable {
                 .namespace(redis.namespace)
                 .build();
         scripts = backend.scripts;
-        timing = backend.timing;
-        server = backend.servers;
         channel = backend.inbox.channel();
     }
 

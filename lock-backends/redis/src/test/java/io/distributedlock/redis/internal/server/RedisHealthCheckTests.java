@@ -76,7 +76,7 @@ class RedisHealthCheckTests extends AbstractRedisTests {
             }
         }
 
-        assertThat(redis.commands().keys("{repeated:*:tokens")).hasSize(1);
+        assertThat(redis.commands().keys("{repeated:*:token*")).hasSize(1);
     }
 
     @Test
