@@ -10,11 +10,14 @@ final class PendingClaim {
     private final LockClaim claim;
     private final ClockReading since;
     private final long arrivals;
+    private final boolean isRepeated;
     private volatile boolean withdrawn;
     private volatile boolean inconclusive;
     private volatile @Nullable Throwable lastFailure;
 
-    PendingClaim(LockClaim claim, ClockReading since, long arrivals) {
+    /** @param isRepeated whether its caller has already had an {@linkplain #markInconclusive inconclusive} refusal */
+    PendingClaim(LockClaim claim, ClockReading since, long arrivals, boolean isRepeated) {
+        this.isRepeated = isRepeated;
         this.claim = claim;
         this.since = since;
         this.arrivals = arrivals;
@@ -62,6 +65,10 @@ final class PendingClaim {
      */
     void markInconclusive() {
         inconclusive = true;
+    }
+
+    boolean isRepeated() {
+        return isRepeated;
     }
 
     boolean isInconclusive() {

@@ -1,6 +1,7 @@
 package io.distributedlock.engine;
 
 import static java.time.Duration.ZERO;
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +10,7 @@ import io.distributedlock.LockNotAcquiredException;
 import io.distributedlock.LockRequest;
 import io.distributedlock.engine.SwitchableBackend.Line;
 import io.distributedlock.spi.LockClaim;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +39,25 @@ class WithdrawnClaimTests extends EngineFixture {
                 .filteredOn(claim -> claim.name().equals(order.name()))
                 .extracting(LockClaim::holder)
                 .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void laterWithdrawalsDoNotDelayARefusal() {
+        LockRequest permit = attempt.permits(2);
+        List<Lease> held = List.of(
+                other.acquireAsync(permit).join(), other.acquireAsync(permit).join());
+        backend.delay(time, ofMillis(20));
+        engine.acquireAsync(permit).cancel(false);
+
+        CompletableFuture<Lease> call = engine.acquireAsync(permit);
+        for (int i = 0; i < 20; i++) {
+            engine.acquireAsync(permit).cancel(false);
+            time.pass(ofMillis(5));
+        }
+
+        assertThat(call).isCompletedExceptionally();
+        held.forEach(Lease::close);
+        time.pass(ofSeconds(1));
     }
 
     @Test

@@ -18,6 +18,7 @@ import io.distributedlock.testserver.RedisServerExtension;
 import io.distributedlock.testserver.TcpProxy;
 import io.lettuce.core.KillArgs;
 import io.lettuce.core.RedisURI;
+import io.lettuce.core.SetArgs;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -174,6 +175,45 @@ class RedisReclaimTests extends AbstractRedisTests {
     }
 
     @Test
+    void releaseInThePauseGivesAwayNoPermitThatIsStillToBeReclaimed() {
+        next.follow(redis);
+        RedisLockBackend backend = backend();
+        List<LockClaim> claims =
+                Stream.generate(() -> claim("a", LONG, LONG).shared(2)).limit(4).toList();
+        claims.subList(0, 2).forEach(claim -> held(backend::acquire, claim));
+        var third = queued(backend::acquire, claims.get(2));
+        queued(backend::acquire, claims.get(3));
+        await().until(() -> next.stored.isQueued(claims.get(3)));
+        next.commands().replicaofNoOne();
+        backend.release(claims.get(0), ZERO).join();
+        LockGrant lost = third.join().orElseThrow();
+        failOver();
+        await().until(() ->
+                backend.isQueued("a") && !next.commands().pubsubChannels().isEmpty());
+
+        var released = backend.release(claims.get(1), ZERO);
+
+        assertThat(renew(backend, lost)).isInstanceOf(Renewal.Renewed.class);
+        assertThat(released.join()).isTrue();
+    }
+
+    @Test
+    void firstClaimAfterAFailoverFollowsTheReleaseThatWasLost() {
+        next.follow(redis);
+        RedisLockBackend backend = backend();
+        LockClaim released = claim("a", LONG, ZERO);
+        held(backend::acquire, released);
+        await().until(() -> next.stored.isHeldBy(released));
+        next.commands().replicaofNoOne();
+        backend.release(released, ZERO).join();
+
+        failOver();
+        await().until(() -> !reported.isEmpty());
+
+        assertThat(backend.acquire(claim("a", LONG, ZERO)).join()).isPresent();
+    }
+
+    @Test
     void locksOfOneHashSlotAreReclaimedInAnyOrder() {
         RedisLockBackend backend = backend();
         LockGrant first = held(backend::acquire, claim("a", LONG, ZERO));
@@ -261,7 +301,7 @@ class RedisReclaimTests extends AbstractRedisTests {
         RedisLockBackend backend = backend(
                 RedisURI.builder(redis.asUserOfLocks()).withPort(address.port()).build());
         long ahead = (System.currentTimeMillis() + LONG.toMillis()) * 1_000;
-        redis.commands().psetex(redis.keys.ofLock("a").slotToken(), LONG.toMillis(), Long.toString(ahead));
+        redis.commands().set(redis.keys.ofLock("a").slotToken(), Long.toString(ahead), SetArgs.Builder.px(LONG));
         LockGrant grant = held(backend::acquire, claim("a", LONG, ZERO));
 
         failOver();

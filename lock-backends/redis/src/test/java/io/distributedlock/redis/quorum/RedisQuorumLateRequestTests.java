@@ -22,6 +22,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A request that arrives late or twice neither removes a granted lock nor brings back a released one. */
 @Tag("topologies")
@@ -71,17 +73,20 @@ class RedisQuorumLateRequestTests extends ClosingTests {
     }
 
     /** Each of three claims has won one node. The rivals withdraw their offers, as they do after a refusal. */
-    @Test
-    void aSplitVoteIsNoRefusal() {
-        store(nodes.get(1), "x first 1");
-        store(nodes.get(2), "x second 2");
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSplitVoteIsNoRefusal(boolean isForTheLastPermit) {
+        if (isForTheLastPermit) {
+            nodes.forEach(node -> store(node, "0 holder 1"));
+        }
+        String slot = isForTheLastPermit ? "1" : "x";
+        store(nodes.get(1), slot + " first 2");
+        store(nodes.get(2), slot + " second 3");
         proxies.forEach(proxy -> proxy.delayReplies(Duration.ofMillis(300)));
-        String token = nodes.get(0).keys.ofLock(LOCK).nameToken();
         long scripts = nodes.get(1).scriptCalls() + nodes.get(2).scriptCalls();
 
-        var offer = backend.acquire(claim);
-        await().until(() -> nodes.get(1).scriptCalls() + nodes.get(2).scriptCalls() >= scripts + 2
-                && nodes.get(0).commands().exists(token) == 1);
+        var offer = backend.acquire(isForTheLastPermit ? claim.shared(2) : claim);
+        await().until(() -> nodes.get(1).scriptCalls() + nodes.get(2).scriptCalls() >= scripts + 2);
         nodes.subList(1, 3).forEach(RedisQuorumLateRequestTests::clear);
 
         assertThat(offer.join()).isPresent();

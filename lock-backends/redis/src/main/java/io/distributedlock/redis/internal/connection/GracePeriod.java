@@ -2,12 +2,15 @@ package io.distributedlock.redis.internal.connection;
 
 import io.distributedlock.spi.support.Causes;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +31,8 @@ public final class GracePeriod implements ConnectionListener {
     private final ServerIdentity server;
     private final Timing timing;
     private final Consumer<Duration> listener;
-    private final Queue<CompletableFuture<Void>> heldBack = new ConcurrentLinkedQueue<>();
+    private final Queue<CompletableFuture<Void>> releases = new ConcurrentLinkedQueue<>();
+    private final Queue<CompletableFuture<Void>> claims = new ConcurrentLinkedQueue<>();
 
     /** Periods overlap if the server changes again. */
     private final AtomicInteger running = new AtomicInteger();
@@ -53,7 +57,7 @@ public final class GracePeriod implements ConnectionListener {
         this.listener = listener;
     }
 
-    /** Returns an executor that holds back {@link Granting} scripts, and later sends them in their order. */
+    /** Returns an executor that holds back {@link Granting} scripts. */
     public ScriptExecutor guard(ScriptExecutor executor) {
         return new ScriptExecutor() {
             @Override
@@ -64,7 +68,8 @@ public final class GracePeriod implements ConnectionListener {
                 }
                 return executor.<T>eval(silenceTimeout, script, keys, () -> unlessHeldBack(arguments))
                         .exceptionallyCompose(failure -> Causes.contain(failure, HeldBack.class::isInstance)
-                                ? whenOver().thenCompose(over -> eval(silenceTimeout, script, keys, arguments))
+                                ? whenOver(script == Script.RELEASE ? releases : claims)
+                                        .thenCompose(over -> eval(silenceTimeout, script, keys, arguments))
                                 : CompletableFuture.failedFuture(failure));
             }
         };
@@ -79,7 +84,7 @@ public final class GracePeriod implements ConnectionListener {
     }
 
     /** Fails if the server takes no writes. */
-    private CompletableFuture<Void> whenOver() {
+    private CompletableFuture<Void> whenOver(Queue<CompletableFuture<Void>> heldBack) {
         CompletableFuture<Void> turn = new CompletableFuture<>();
         heldBack.add(turn);
         server.whenSettled().whenComplete((settled, failure) -> {
@@ -90,15 +95,21 @@ public final class GracePeriod implements ConnectionListener {
         return turn;
     }
 
-    /** Takes only the scripts that wait now: they may be held back again. */
+    /** Releases go first, so that no claim finds a lock that is about to be freed. */
     private void letGo(@Nullable Throwable failure) {
-        for (int left = heldBack.size(); left > 0; left--) {
-            CompletableFuture<Void> turn = heldBack.poll();
-            if (turn != null && failure == null) {
-                turn.complete(null);
-            } else if (turn != null && failure != null) {
-                turn.completeExceptionally(failure);
-            }
+        for (Queue<CompletableFuture<Void>> queue : List.of(releases, claims)) {
+            // Only those that wait now: they may be held back again.
+            Stream.generate(queue::poll)
+                    .limit(queue.size())
+                    .filter(Objects::nonNull)
+                    .toList()
+                    .forEach(turn -> {
+                        if (failure == null) {
+                            turn.complete(null);
+                        } else {
+                            turn.completeExceptionally(failure);
+                        }
+                    });
         }
     }
 

@@ -1,8 +1,10 @@
 package io.distributedlock.redis.internal.connection;
 
+import io.distributedlock.redis.internal.connection.ScriptExecutor.Unprompted;
 import io.distributedlock.spi.support.Causes;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out whether a new connection leads to the same server as the previous one, with {@code identify.lua}. */
@@ -50,7 +52,7 @@ final class ServerIdentity {
             if (isUnsent) {
                 return;
             }
-            request = nextRequest();
+            request = nextRequest((Unprompted) this::sending);
         }
         request.run();
     }
@@ -72,7 +74,7 @@ final class ServerIdentity {
             if (!answer.isCompletedExceptionally()) {
                 return answer;
             }
-            request = nextRequest();
+            request = nextRequest(this::sending);
             next = answer;
         }
         request.run();
@@ -85,13 +87,13 @@ final class ServerIdentity {
     }
 
     /** The caller runs the result outside the monitor. */
-    private Runnable nextRequest() {
+    private Runnable nextRequest(Supplier<String[]> arguments) {
         int number = ++lastRequest;
         isUnsent = true;
         answer = answer.isDone() ? new CompletableFuture<>() : answer;
-        return () -> identify(unusedKey)
-                .exceptionallyCompose(
-                        failure -> isOfOtherNode(failure) ? identify() : CompletableFuture.failedFuture(failure))
+        return () -> identify(arguments, unusedKey)
+                .exceptionallyCompose(failure ->
+                        isOfOtherNode(failure) ? identify(arguments) : CompletableFuture.failedFuture(failure))
                 .whenComplete((reply, failure) -> replied(number, reply, failure));
     }
 
@@ -101,13 +103,13 @@ final class ServerIdentity {
         return Redirect.of(reply) != null || String.valueOf(reply.getMessage()).contains("Hash slot not served");
     }
 
-    private CompletableFuture<String> identify(String... keys) {
-        return executor.eval(RedisTimeouts.REPLY, Script.IDENTIFY, keys, () -> {
-            synchronized (this) {
-                isUnsent = false;
-            }
-            return new String[0];
-        });
+    private CompletableFuture<String> identify(Supplier<String[]> arguments, String... keys) {
+        return executor.eval(RedisTimeouts.REPLY, Script.IDENTIFY, keys, arguments);
+    }
+
+    private synchronized String[] sending() {
+        isUnsent = false;
+        return new String[0];
     }
 
     private void replied(int request, @Nullable String reply, @Nullable Throwable failure) {
