@@ -12,9 +12,10 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * The keys of locks that are kept for their {@code minHoldTime}. An instance that shuts down can no longer delete them
- * on time, and its session would end too late or too early.
+ * on time, and its session may end much later. Keys that are kept beyond it stay with the session: etcd restarts each
+ * lease at an election, so a long one might never end.
  */
-record KeptKeys(EtcdConnection connection, OwnKeys own, ClaimTransactions claims) {
+record KeptKeys(EtcdConnection connection, OwnKeys own, ClaimTransactions claims, Duration sessionTime) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
@@ -24,7 +25,7 @@ record KeptKeys(EtcdConnection connection, OwnKeys own, ClaimTransactions claims
         Map<Long, List<OwnKey>> bySecondsLeft = new TreeMap<>();
         for (OwnKey key : own.all()) {
             Long until = key.keptUntilNanos;
-            if (until != null) {
+            if (until != null && until - now < sessionTime.toNanos()) {
                 long seconds = Math.max(1, TimeUnit.NANOSECONDS.toSeconds(until - now + 999_999_999));
                 bySecondsLeft
                         .computeIfAbsent(seconds, first -> new ArrayList<>())

@@ -56,7 +56,7 @@ class EtcdShutdownTests {
     }
 
     @Test
-    void eachKeptLockHasItsOwnTimeAndAHeldOneKeepsTheSession() throws Exception {
+    void noLockOutlastsTheSession() throws Exception {
         hold("held");
         get(backend.release(hold("minute"), Duration.ofMinutes(1)));
         get(backend.release(hold("hour"), Duration.ofHours(1)));
@@ -64,7 +64,7 @@ class EtcdShutdownTests {
         backend.close();
 
         assertThat(secondsGranted("minute")).isBetween(30L, 60L);
-        assertThat(secondsGranted("hour")).isBetween(3_570L, 3_600L);
+        assertThat(secondsGranted("hour")).isEqualTo(SESSION.toSeconds());
         assertThat(secondsGranted("held")).isEqualTo(SESSION.toSeconds());
     }
 
