@@ -79,7 +79,9 @@ class JobStoreRestartTests extends JobFixture {
         await().until(() -> !late.engine.inspect(JOB).waiters().isEmpty());
         nonPersistent.restart();
 
-        awaitRuns("one");
+        await().ignoreExceptions().until(() -> !late.engine.inspect(JOB).waiters().isEmpty());
+        awaitRuns(); // the holder has reclaimed its lock
         lease.close();
+        awaitRuns("one");
     }
 }
