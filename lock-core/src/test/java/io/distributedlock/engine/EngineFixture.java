@@ -9,8 +9,8 @@ import io.distributedlock.memory.InMemoryLockBackend;
 import org.junit.jupiter.api.AfterEach;
 
 /**
- * An engine with leases of 15 s, on virtual time with an in-memory store. Waiting callers use futures, so that the test's thread is free to
- * advance the time.
+ * An engine with leases of 15 s, on virtual time with an in-memory store. Waiting callers use futures, so that the
+ * test's thread is free to advance the time.
  */
 abstract class EngineFixture {
 

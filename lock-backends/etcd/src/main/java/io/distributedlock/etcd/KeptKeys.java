@@ -19,7 +19,7 @@ record KeptKeys(EtcdConnection connection, OwnKeys own, ClaimTransactions claims
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-    /** Attaches the keys to etcd leases that expire with their time, the soonest first. Blocks for a few seconds at most. */
+    /** Attaches the keys to etcd leases that expire with their time, the soonest first. Blocks for up to 3 s. */
     void leaveToEtcd() {
         long now = System.nanoTime();
         Map<Long, List<OwnKey>> bySecondsLeft = new TreeMap<>();

@@ -29,7 +29,8 @@ final class InnerLocks {
     }
 
     /**
-     * Waits a little longer than the renewal interval of the lease that the store grants. The wait does not count towards the {@code maxHoldTime}.
+     * Waits a little longer than the renewal interval of the lease that the store grants. The wait does not
+     * count towards the {@code maxHoldTime}.
      *
      * @return {@code false} if the run must not start, because of a shutdown, an interrupt or the loss of its lock
      */

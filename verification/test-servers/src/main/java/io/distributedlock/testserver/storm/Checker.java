@@ -19,7 +19,8 @@ final class Checker {
 
     /**
      * The time from the start of a lossy failover until one lease after its end, when the last lease that the former
-     * primary granted has expired. It excuses the loss of notes across it, and some conflicts of holds that begin within it.
+     * primary granted has expired. It excuses the loss of notes across it, and some conflicts of holds that begin
+     * within it.
      *
      * @param unaware the processes that could not pause their claims, one of which must be part of the conflict
      */

@@ -57,7 +57,8 @@ public final class RedisTimeouts {
     }
 
     /**
-     * Returns how long renewals on several servers wait for the slowest. They start with at least two thirds of the lease left.
+     * Returns how long renewals on several servers wait for the slowest. They start with at least two thirds of the
+     * lease left.
      */
     public static Duration ofRenewals(Duration leaseTime) {
         return part(leaseTime, 6, MIN_FOR_RENEWAL);

@@ -16,8 +16,8 @@
  * BATCH          ACQUIRE and RELEASE as functions, batch
  * </pre>
  *
- * <p>The bar marks the end of the fast path. {@code renew}, {@code identify}, {@code inspect}, {@code note} and {@code vote} (all
- * operations of a quorum node) are complete scripts.
+ * <p>The bar marks the end of the fast path. {@code renew}, {@code identify}, {@code inspect}, {@code note} and
+ * {@code vote} (all operations of a quorum node) are complete scripts.
  *
  * <h2>What each shared file defines</h2>
  *
