@@ -33,7 +33,6 @@ class RedisPlannedFailoverTests extends ClosingTests {
         SERVERS.disableAutomaticFailover();
         Redis redis = closedAfterTheTest(new Redis(SERVERS.uri()));
         LockEngine locks = closedAfterTheTest(LockEngine.builder(closedAfterTheTest(redis.backend()))
-                .leaseTime(Duration.ofSeconds(15))
                 .shutdownTimeout(Duration.ZERO)
                 .build());
         Queue<Lease> held = new ConcurrentLinkedQueue<>();
@@ -59,14 +58,6 @@ class RedisPlannedFailoverTests extends ClosingTests {
                         .as("lost locks, of %s", held.size())
                         .isEmpty();
             }
-        }
-    }
-
-    /** Whether the pause of new claims is over. */
-    private static boolean isAtServer(Redis redis, int server, List<Lease> later) {
-        try (Redis there = redis.at(SERVERS.uri(server))) {
-            return later.size() > 100
-                    && there.stored.holderOf(later.get(later.size() - 1).name()).isPresent();
         }
     }
 
