@@ -79,7 +79,8 @@ class JobStoreRestartTests extends JobFixture {
         await().until(() -> !late.engine.inspect(JOB).waiters().isEmpty());
         nonPersistent.restart();
 
-        await().ignoreExceptions().until(() -> !late.engine.inspect(JOB).waiters().isEmpty());
+        await().ignoreExceptions()
+                .until(() -> !late.engine.inspect(JOB).waiters().isEmpty());
         awaitRuns(); // the holder has reclaimed its lock
         lease.close();
         awaitRuns("one");
