@@ -79,7 +79,7 @@ class InnerLocksTests extends JobFixture {
 
     @Test
     void nextDueTimeWaitsToo() {
-        lock = lock.leaseTime(Duration.ofSeconds(180));
+        lock = lock.leaseTime(Duration.ofMinutes(3));
         die(DUE, dying -> holdInnerLockFor(Duration.ofSeconds(20)));
 
         standByAt(DUE.plusSeconds(60), this::workUnlessInnerLockIsTaken);
