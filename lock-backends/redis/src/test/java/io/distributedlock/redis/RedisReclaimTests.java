@@ -182,7 +182,7 @@ class RedisReclaimTests extends AbstractRedisTests {
                 Stream.generate(() -> claim("a", LONG, LONG).shared(2)).limit(4).toList();
         claims.subList(0, 2).forEach(claim -> held(backend::acquire, claim));
         var third = queued(backend::acquire, claims.get(2));
-        queued(backend::acquire, claims.get(3));
+        var fourth = queued(backend::acquire, claims.get(3));
         await().until(() -> next.stored.isQueued(claims.get(3)));
         next.commands().replicaofNoOne();
         backend.release(claims.get(0), ZERO).join();
@@ -191,10 +191,24 @@ class RedisReclaimTests extends AbstractRedisTests {
         await().until(() ->
                 backend.isQueued("a") && !next.commands().pubsubChannels().isEmpty());
 
-        var released = backend.release(claims.get(1), ZERO);
+        assertThat(backend.release(claims.get(1), ZERO).join()).isTrue();
 
         assertThat(renew(backend, lost)).isInstanceOf(Renewal.Renewed.class);
-        assertThat(released.join()).isTrue();
+        assertThat(fourth.join()).isPresent();
+    }
+
+    @Test
+    void releaseOfAReadLockDoesNotWaitForThePause() {
+        RedisLockBackend backend = backend();
+        LockGrant grant = held(backend::acquire, claim("a", LONG, ZERO).shared(0));
+        failOver();
+        assertThat(renew(backend, grant)).isInstanceOf(Renewal.Renewed.class);
+        var heldBack = backend.acquire(claim("b", LONG, ZERO));
+
+        assertThat(backend.release(grant.claim(), ZERO).join()).isTrue();
+
+        assertThat(backend.isQueued("a")).isTrue();
+        assertThat(heldBack.join()).isPresent();
     }
 
     @Test

@@ -28,6 +28,15 @@ public final class GracePeriod implements ConnectionListener {
     /** The arguments of a script that can grant a lock to the application, and is not sent during the period. */
     public interface Granting extends Supplier<String[]> {}
 
+    /** The arguments of a release that is sent during the period too, but then without its hand-off. */
+    public record HandingOff(ReleaseArguments release) implements Supplier<String[]> {
+
+        @Override
+        public String[] get() {
+            return release.toArray();
+        }
+    }
+
     private final ServerIdentity server;
     private final Timing timing;
     private final Consumer<Duration> listener;
@@ -63,21 +72,34 @@ public final class GracePeriod implements ConnectionListener {
             @Override
             public <T> CompletableFuture<T> eval(
                     Duration silenceTimeout, Script script, String[] keys, Supplier<String[]> arguments) {
+                if (arguments instanceof HandingOff handingOff) {
+                    return executor.eval(
+                            silenceTimeout,
+                            script,
+                            keys,
+                            () -> holdsBack()
+                                    ? handingOff.release().deferringHandOff().toArray()
+                                    : handingOff.get());
+                }
                 if (!(arguments instanceof Granting)) {
                     return executor.eval(silenceTimeout, script, keys, arguments);
                 }
                 return executor.<T>eval(silenceTimeout, script, keys, () -> unlessHeldBack(arguments))
                         .exceptionallyCompose(failure -> Causes.contain(failure, HeldBack.class::isInstance)
-                                ? whenOver(script == Script.RELEASE ? releases : claims)
+                                ? whenOver(script == Script.ACQUIRE ? claims : releases)
                                         .thenCompose(over -> eval(silenceTimeout, script, keys, arguments))
                                 : CompletableFuture.failedFuture(failure));
             }
         };
     }
 
-    /** Called when a script is sent, because the connection may not have been open when it was queued. */
+    /** Asked when a script is sent, because the connection may not have been open when it was queued. */
+    private boolean holdsBack() {
+        return !server.isSettled() || isRunning();
+    }
+
     private String[] unlessHeldBack(Supplier<String[]> arguments) {
-        if (!server.isSettled() || isRunning()) {
+        if (holdsBack()) {
             throw new HeldBack();
         }
         return arguments.get();

@@ -29,7 +29,7 @@
  * tokens        storeRange: the limits of a range of fencing tokens
  * grant         clock, reserve and grant: reserves tokens and writes the lock
  * acquire       taken: queues a claim
- * release       had (whether the caller held the lock) and head (the first waiter)
+ * release       had (whether the caller held the lock), defersHandOff and head (the first waiter)
  * share         hasRoom, join, extendLease and leave: readers and permits
  * hand-off      advance: grants the lock to the next live waiters and notifies them
  * </pre>

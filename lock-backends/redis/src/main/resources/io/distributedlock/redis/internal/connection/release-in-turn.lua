@@ -7,6 +7,9 @@ local function notifyRetry(count, at)
   end
 end
 
+-- After a restart or failover, the waiters stay queued until all holders have reclaimed their locks.
+if defersHandOff then advance = function() return redis.call('exists', queue) == 1 and 'more' or nil end end
+
 -- A server that has reached its maxmemory refuses SET as the first write of a script: another write precedes each SET.
 local turn, ends, from
 if had and keep ~= '0' then
