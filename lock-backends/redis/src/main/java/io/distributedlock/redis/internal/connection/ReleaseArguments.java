@@ -8,7 +8,7 @@ package io.distributedlock.redis.internal.connection;
  * @param queuedClaim the holder's claim as it is queued; empty if unknown
  * @param keep how long the lock stays blocked after the release; 0 = not at all
  * @param tombstoneTime how long the holder's tombstone lasts; 0 = none is written
- * @param defersHandOff whether the waiters stay queued until {@link Script#ADVANCE} follows
+ * @param defersHandOff whether the waiters are only told to retry, which they do after their grace period
  */
 public record ReleaseArguments(
         String tokenRetention,

@@ -7,8 +7,8 @@ local function notifyRetry(count, at)
   end
 end
 
--- After a restart or failover, the waiters stay queued until all holders have reclaimed their locks.
-if defersHandOff then advance = function() return redis.call('exists', queue) == 1 and 'more' or nil end end
+-- After a restart or failover, the waiters take the lock themselves, once all holders have reclaimed theirs.
+if defersHandOff then advance = function() notifyRetry(100, 0) end end
 
 -- A server that has reached its maxmemory refuses SET as the first write of a script: another write precedes each SET.
 local turn, ends, from
