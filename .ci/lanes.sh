@@ -156,12 +156,12 @@ lane_applications() {
 lane_server-versions() {
   redis='RedisLockBackendContractTests,RedisLockManagerContractTests,RedisErrorTests,RedisHealthCheckTests,RedisFenceTests'
   on Redis-7 /usr/bin "$redis"
-  on Redis-8 $servers/redis-server/bin "$redis,RedisStormTests,RedisRestartTests"
-  on Valkey $servers/valkey-server/bin "$redis,RedisStormTests,RedisRestartTests"
+  on Redis-8 $servers/redis-server/bin "$redis,RedisStormTests,RedisRestartTests,RedisReclaimTests"
+  on Valkey $servers/valkey-server/bin "$redis,RedisStormTests,RedisRestartTests,RedisReclaimTests"
   if $all; then
     topologies='RedisReplicaContractTests,RedisSentinel*ContractTests,RedisClusterContractTests'
     topologies+=,RedisQuorumContractTests,RedisQuorumLockManagerContractTests
-    on Redis-6.0 $servers/redis-6.0/bin "$redis,$topologies,EmulationTests,RedisExpiryTests,RedisStormTests,RedisRestartTests"
+    on Redis-6.0 $servers/redis-6.0/bin "$redis,$topologies,EmulationTests,RedisExpiryTests,RedisStormTests,RedisRestartTests,RedisReclaimTests"
   fi
   on PostgreSQL-18 $servers/postgresql/bin \
     'Server*ContractTests$OnPostgres,DatabaseStormTests$OnPostgres,RestartTests$OnPostgres,JdbcFenceOnPostgresTests,Aged*Tests'
