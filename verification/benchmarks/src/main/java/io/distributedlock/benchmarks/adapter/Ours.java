@@ -32,6 +32,9 @@ final class Ours implements LockKinds {
     /** The same as for the other libraries. */
     private static final Duration LEASE_TIME = Duration.ofSeconds(15);
 
+    /** As for Curator. */
+    private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
+
     private final LockBackend backend;
     private final LockEngine engine;
     private final Runnable closeClient;
@@ -63,7 +66,10 @@ final class Ours implements LockKinds {
     }
 
     static Ours onZooKeeper(String address, UnaryOperator<LockEngineBuilder> options) {
-        return new Ours(new ZooKeeperLockBackend(ZooKeeperSettings.of(address, NAMESPACE)), options);
+        ZooKeeperSettings defaults = ZooKeeperSettings.of(address, NAMESPACE);
+        ZooKeeperSettings settings = new ZooKeeperSettings(
+                address, SESSION_TIMEOUT, defaults.connectionTimeout(), defaults.root(), NAMESPACE);
+        return new Ours(new ZooKeeperLockBackend(settings), options);
     }
 
     static Ours onEtcd(String address, UnaryOperator<LockEngineBuilder> options) {
