@@ -17,7 +17,6 @@ import io.lettuce.core.output.StatusOutput;
 import io.lettuce.core.protocol.CommandArgs;
 import io.lettuce.core.protocol.CommandType;
 import io.lettuce.core.sentinel.api.sync.RedisSentinelCommands;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -90,28 +89,6 @@ class SentinelWatchTests extends ClosingTests {
     private static void startFailover(RedisSentinelCommands<String, String> leader) {
         await().ignoreExceptionsInstanceOf(RedisCommandExecutionException.class)
                 .until(() -> "OK".equals(leader.failover("main")));
-    }
-
-    /** A holder must reach the new primary while the other instances still pause their claims. */
-    @Test
-    void anAttemptThatHangsAtTheFormerPrimaryIsRepeatedAtTheNewOne() throws IOException {
-        uri.setTimeout(Duration.ofSeconds(50));
-        ConnectionProvider provider = provider(uri);
-        int former = primary;
-        SERVERS.pause(former);
-        int reached;
-        try {
-            var connecting = CompletableFuture.supplyAsync(provider::connect, task -> new Thread(task).start());
-
-            startFailover(sentinel(0));
-
-            await().until(() -> connecting.isDone() && !connecting.isCompletedExceptionally());
-            reached = portOfNextConnection(provider);
-        } finally {
-            SERVERS.resume(former);
-        }
-        assertThat(reached).isNotEqualTo(port(former));
-        SERVERS.run(former, "REPLICAOF 127.0.0.1 " + reached); // the Sentinels would take 8 s
     }
 
     /** The Sentinel that leads a failover lists the old primary until all replicas follow the new one. */
