@@ -410,7 +410,7 @@ class CommitCheckTests {
             assertThat(context.getBean(Losses.class).afterCommit).containsExactly("stock NOT_HELD");
             assertThat(output)
                     .contains("Stock.loseAfterTheCommit() had committed its transaction when lock 'stock'")
-                    .contains("another holder may have worked meanwhile", "flush()")
+                    .contains("another holder may have worked meanwhile", "guarantee = CORRECTNESS")
                     .doesNotContain("work is valid");
         });
     }

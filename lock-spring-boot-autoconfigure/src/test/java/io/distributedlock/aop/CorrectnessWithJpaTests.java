@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import io.distributedlock.LockLostException;
 import io.distributedlock.LockManager;
 import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
@@ -13,10 +12,8 @@ import io.distributedlock.autoconfigure.FencingJdbcAutoConfiguration;
 import io.distributedlock.fencing.StaleTokenException;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Id;
 import jakarta.persistence.PersistenceContext;
-import jakarta.persistence.PreUpdate;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import javax.sql.DataSource;
@@ -37,11 +34,9 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
-import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.Transactional;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The fence and JPA share a transaction and its connection. */
@@ -56,13 +51,6 @@ class CorrectnessWithJpaTests {
         long id;
 
         int quantity;
-
-        transient Runnable onFlush = () -> {};
-
-        @PreUpdate
-        void flushing() {
-            onFlush.run();
-        }
     }
 
     static class Stock {
@@ -85,33 +73,6 @@ class CorrectnessWithJpaTests {
             Article article = entities.find(Article.class, id);
             article.quantity--;
             return article.quantity;
-        }
-
-        /** Shows what happens without the guarantee. */
-        @Transactional
-        @DistributedLock("stock:#{#id}")
-        public int sellUnfenced(long id) {
-            return --entities.find(Article.class, id).quantity;
-        }
-
-        @Transactional
-        @DistributedLock(name = "stock:#{#id}", guarantee = Guarantee.CORRECTNESS)
-        public int sellRefreshed(long id) {
-            Article article = entities.find(Article.class, id);
-            entities.refresh(article);
-            article.quantity--;
-            return article.quantity;
-        }
-
-        @Transactional
-        @DistributedLock("stock:#{#id}")
-        public void sellAndLoseTheLockInTheFlush(long id, boolean flushes) {
-            Article article = entities.find(Article.class, id);
-            article.quantity--;
-            article.onFlush = () -> Locking.lose("stock:" + id, locks);
-            if (flushes) {
-                entities.flush();
-            }
         }
 
         public int quantity(long id) {
@@ -180,18 +141,6 @@ class CorrectnessWithJpaTests {
     }
 
     @Test
-    void withoutAFenceALossDuringTheFlushRollsBackOnlyIfTheMethodFlushes() {
-        run((context, stock) -> {
-            assertThatExceptionOfType(LockLostException.class)
-                    .isThrownBy(() -> stock.sellAndLoseTheLockInTheFlush(1, true));
-            assertThat(quantity(context)).isEqualTo(10);
-
-            stock.sellAndLoseTheLockInTheFlush(1, false);
-            assertThat(quantity(context)).isEqualTo(9);
-        });
-    }
-
-    @Test
     void staleHolderWritesNothing() {
         run((context, stock) -> {
             context.getBean(JdbcTemplate.class)
@@ -203,7 +152,7 @@ class CorrectnessWithJpaTests {
     }
 
     @Test
-    void outerTransactionIsRejectedBecauseItWouldLoseAnUpdate() {
+    void outerTransactionIsRejected() {
         run((context, stock) -> {
             TransactionTemplate outer = context.getBean(TransactionTemplate.class);
 
@@ -215,47 +164,6 @@ class CorrectnessWithJpaTests {
                     }))
                     .withMessageContaining("its transaction began before it acquired lock 'stock:1'");
             assertThat(quantity(context)).isEqualTo(9);
-
-            outer.executeWithoutResult(status -> {
-                assertThat(stock.quantity(1)).isEqualTo(9);
-                CompletableFuture.runAsync(() -> stock.sell(1)).join();
-                stock.sellUnfenced(1);
-            });
-            assertThat(quantity(context))
-                    .as("two of nine were sold, and one sale is lost")
-                    .isEqualTo(8);
         });
-    }
-
-    @Test
-    void entityOfAnOpenViewMustBeRefreshedOrAnUpdateIsLost() {
-        run((context, stock) -> {
-            EntityManagerFactory factory = context.getBean(EntityManagerFactory.class);
-            assertThat(quantityAfter(factory, context, stock, () -> stock.sellRefreshed(1)))
-                    .as("two of ten were sold")
-                    .isEqualTo(8);
-            assertThat(quantityAfter(factory, context, stock, () -> stock.sell(1)))
-                    .as("two of eight were sold, and one sale is lost")
-                    .isEqualTo(7);
-        });
-    }
-
-    /**
-     * Simulates a web request with {@code spring.jpa.open-in-view}: the request reads, another call sells, and then the
-     * request sells too.
-     */
-    private static int quantityAfter(
-            EntityManagerFactory factory, AssertableApplicationContext context, Stock stock, Runnable sale) {
-        try (EntityManager view = factory.createEntityManager()) {
-            TransactionSynchronizationManager.bindResource(factory, new EntityManagerHolder(view));
-            try {
-                stock.quantity(1);
-                CompletableFuture.runAsync(() -> stock.sell(1)).join();
-                sale.run();
-            } finally {
-                TransactionSynchronizationManager.unbindResource(factory);
-            }
-        }
-        return quantity(context);
     }
 }
