@@ -151,6 +151,7 @@ lane_applications() {
     -Dsurefire.excludes="$(printf 'io/distributedlock/%s/**,' "${core_packages[@]}" "${other_packages[@]}")"'**/*$*'
   expect_tests $journal ReleasedProgramTests,CorrectnessWithJpaTests,CoroutineTests,OverlapTests,AloneTests,CoroutineAloneTests
   expect_tests $journal AlwaysLockedTests,CoroutineAlwaysLockedTests,OpenTelemetryAgentTests
+  expect_tests $journal AllCases,OtherSetupTests,EnhancedEntityTests
 }
 
 lane_server-versions() {
@@ -203,6 +204,7 @@ lane_spring-boot() {
   full+=,KafkaRecipeTests,JmsRecipeTests
   full+=,ForeignPropertyTests,NextRequestTests,TomcatHolderTests,JettyHolderTests,DoubleClickTests,ReadmeTests
   boot3=$full,AloneTests,CoroutineAloneTests,AlwaysLockedTests,CoroutineAlwaysLockedTests,DestroyedJobTests
+  boot3+=,ShopOnH2Tests,OtherSetupTests,TenantTests,EnhancedEntityTests,HibernateLinksTests
   if $all; then aot=(-Paot); boot3+=,DifferentialTests; else aot=(); fi
   with_boot 3.5.16 $boot3 "${aot[@]}"
   with_boot 4.2.0 $full,DifferentialTests,SbomTests -Dsmoke.peer=3.5.16 "${aot[@]}"

@@ -1,0 +1,71 @@
+package io.distributedlock.jpa.shop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.distributedlock.autoconfigure.InMemoryLockAutoConfiguration;
+import io.distributedlock.autoconfigure.LockAutoConfiguration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.asm.ClassReader;
+import org.springframework.asm.ClassVisitor;
+import org.springframework.asm.ClassWriter;
+import org.springframework.asm.MethodVisitor;
+import org.springframework.asm.SpringAsmInfo;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.core.OverridingClassLoader;
+
+/** A version of Hibernate that lacks something must not fail only under contention. */
+@Tag("integrations")
+class HibernateLinksTests {
+
+    private static final String TRACKER = "org.hibernate.engine.spi.SelfDirtinessTracker";
+    private static final String METHOD = "$$_hibernate_suspendDirtyTracking";
+
+    private final ApplicationContextRunner application = new ApplicationContextRunner()
+            .withConfiguration(AutoConfigurations.of(InMemoryLockAutoConfiguration.class, LockAutoConfiguration.class))
+            .withPropertyValues("lock.backend=memory");
+
+    private static final class WithoutMethod extends OverridingClassLoader {
+
+        WithoutMethod() {
+            super(HibernateLinksTests.class.getClassLoader());
+        }
+
+        @Override
+        protected boolean isEligibleForOverriding(String name) {
+            return name.equals(TRACKER);
+        }
+
+        @Override
+        protected byte[] transformIfNecessary(String name, byte[] bytes) {
+            ClassWriter changed = new ClassWriter(0);
+            ClassVisitor remover = new ClassVisitor(SpringAsmInfo.ASM_VERSION, changed) {
+                @Override
+                public MethodVisitor visitMethod(
+                        int access, String method, String type, String generic, String[] thrown) {
+                    return method.equals(METHOD) ? null : super.visitMethod(access, method, type, generic, thrown);
+                }
+            };
+            new ClassReader(bytes).accept(remover, 0);
+            return changed.toByteArray();
+        }
+    }
+
+    @Test
+    void missingClassOrMethodFailsTheStartupAndNamesTheProperty() {
+        for (ClassLoader loader : List.of(new FilteredClassLoader(TRACKER), new WithoutMethod())) {
+            application
+                    .withClassLoader(loader)
+                    .run(context -> assertThat(context)
+                            .getFailure()
+                            .hasMessageContainingAll("lacks " + TRACKER, "lock.fresh-reads=false"));
+            application
+                    .withClassLoader(loader)
+                    .withPropertyValues("lock.fresh-reads=false")
+                    .run(context -> assertThat(context).hasNotFailed());
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** Applications with several tenants. */
+package io.distributedlock.jpa.tenants;
