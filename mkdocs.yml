@@ -84,6 +84,7 @@ nav:
       - reference/jobs.md
       - reference/waiting.md
       - reference/holding.md
+      - reference/jpa.md
       - reference/asynchronous.md
       - reference/digests.md
       - reference/properties.md
