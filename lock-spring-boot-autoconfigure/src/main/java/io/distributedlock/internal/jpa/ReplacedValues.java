@@ -39,7 +39,12 @@ final class ReplacedValues implements SessionEventListener {
     }
 
     void watch(Object owner, PersistentCollection<?> collection, CollectionPersister type) {
-        add(new Replaced(owner, type.getRole(), collection::isDirty));
+        Values values = new Values(session);
+        List<Values.Element> before = values.elementsOf(type, collection);
+        add(new Replaced(
+                owner,
+                type.getRole(),
+                () -> !values.areSame(type, before, values.elementsOf(type, collection), false)));
     }
 
     private void add(Replaced value) {
@@ -55,7 +60,7 @@ final class ReplacedValues implements SessionEventListener {
             if (session.getPersistenceContext().isEntryFor(value.entity())
                     && value.isModified().getAsBoolean()) {
                 throw new OptimisticLockException(("An outdated value of %s was modified. It was taken from its entity"
-                                + " before a lock, and the lock's previous holder has changed it."
+                                + " before a lock, and had changed in the database."
                                 + " Get it from the entity under the lock")
                         .formatted(value.attribute()));
             }

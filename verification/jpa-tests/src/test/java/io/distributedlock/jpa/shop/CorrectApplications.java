@@ -4,6 +4,7 @@ import static io.distributedlock.jpa.shop.Shop.SALE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.distributedlock.jpa.second.Entry;
@@ -12,19 +13,28 @@ import io.distributedlock.jpa.shop.Model.Category;
 import io.distributedlock.jpa.shop.Model.Coupon;
 import io.distributedlock.jpa.shop.Model.Customer;
 import io.distributedlock.jpa.shop.Model.Doc;
+import io.distributedlock.jpa.shop.Model.Guest;
 import io.distributedlock.jpa.shop.Model.Item;
+import io.distributedlock.jpa.shop.Model.ItemView;
 import io.distributedlock.jpa.shop.Model.Meter;
 import io.distributedlock.jpa.shop.Model.Page;
+import io.distributedlock.jpa.shop.Model.Place;
 import io.distributedlock.jpa.shop.Model.Profile;
 import io.distributedlock.jpa.shop.Model.Review;
 import io.distributedlock.jpa.shop.Model.Settings;
 import io.distributedlock.jpa.shop.Model.Total;
+import io.distributedlock.jpa.shop.Model.Wallet;
+import io.distributedlock.jpa.shop.Model.Wish;
 import io.distributedlock.jpa.shop.ShopApplication.BeforeCommit;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.LockModeType;
 import java.math.BigDecimal;
+import java.sql.Connection;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDateTime;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.hibernate.FlushMode;
@@ -310,11 +320,100 @@ abstract class CorrectApplications extends ShopFixture {
     void databaseHasRoundedValues() throws Exception {
         Page page = page();
         stock.inTransaction(() -> {
+            page.ratio = 1f / 3;
             page.price = new BigDecimal("1.005");
             page.touched = LocalDateTime.parse("2020-01-01T00:00:00.123456789");
         });
         stock.inTransaction(() -> inCode("page", () -> page.total++));
         assertThat(number("select total from page")).isEqualTo(1);
+    }
+
+    @Test
+    void ownWritesAreNotTakenForChanges() {
+        Place place = item().place;
+        Place stop = entities.find(Cart.class, 1L).stops.get(0);
+        for (int i = 0; i < 3; i++) {
+            stock.locked(
+                    "step:" + i,
+                    () -> List.of(place, stop).forEach(each -> {
+                        each.shelf++;
+                        each.seen = Instant.ofEpochSecond(each.shelf, 123_456_789);
+                    }));
+        }
+        assertThat(texts("select shelf from item where id = 1 union all select shelf from stop"))
+                .containsExactly("4", "4");
+    }
+
+    @Test
+    void otherSideOfANewEntitysAssociationIsNotInsertedYet() {
+        Guest guest = new Guest();
+        guest.wallet = new Wallet();
+        guest.wallet.guest = guest;
+        stock.inTransaction(() -> {
+            entities.persist(guest);
+            inCode("bonus", () -> guest.wallet.balance += 10);
+        });
+        assertThat(number("select balance from wallet")).isEqualTo(10);
+    }
+
+    @Test
+    void changedElementIsRemovedFromItsSet() {
+        other("insert into guest (id) values (-1)", "insert into wish (id, guest_id, amount) values (1, -1, 1)");
+        Guest guest = entities.find(Guest.class, -1L);
+        assertThat(guest.wishes).hasSize(1);
+        other("update wish set amount = 2");
+        stock.locked("guest", () -> guest.wishes.remove(entities.find(Wish.class, 1L)));
+        assertThat(number("select count(*) from wish")).isZero();
+    }
+
+    @Test
+    void rowsOfAViewAreProcessedInALoop() {
+        for (ItemView row : entities.createQuery("from ItemView order by id", ItemView.class)
+                .getResultList()) {
+            stock.locked("restock", () -> item(row.item).sell());
+        }
+        assertThat(texts("select stock from item")).containsOnly("999");
+    }
+
+    @Test
+    void loopOverALargeCollectionDoesNotReadItForEachLock() {
+        for (int i = 0; i < 120; i++) {
+            other("insert into tag (item_id, tag) values (1, '%s')".formatted(i));
+        }
+        Set<String> tags = item().tags;
+        assertThat(tags).hasSize(121);
+        assertThat(statementsOf(() -> inCode("tag", () -> {}))).noneMatch(sql -> sql.contains("from tag"));
+    }
+
+    @Test
+    void associatedRowIsBeingUpdated() {
+        other("insert into guest (id, category_id) values (-1, 1)");
+        shop.other.execute((Connection connection) -> {
+            connection.setAutoCommit(false);
+            try {
+                other("update category set name = 'new'");
+                assertThat(elsewhere(() -> stock.inTransaction(() ->
+                                inCode("guest", () -> entities.find(Guest.class, -1L).category = null))))
+                        .succeedsWithin(Duration.ofSeconds(30));
+            } finally {
+                connection.rollback();
+                connection.setAutoCommit(true);
+            }
+            return null;
+        });
+        assertThat(number("select count(category_id) from guest")).isZero();
+    }
+
+    @Test
+    void failedTransactionIsCompensatedInANewOne() {
+        assertThatIllegalStateException()
+                .isThrownBy(() -> stock.inTransaction(() -> {
+                    item();
+                    assertThatException().isThrownBy(() -> jdbc.update("insert into category (id) values (1)"));
+                    stock.separately(() -> item().sell());
+                    throw new IllegalStateException("duplicate");
+                }));
+        assertThat(storedStock()).isEqualTo(999);
     }
 
     @Test

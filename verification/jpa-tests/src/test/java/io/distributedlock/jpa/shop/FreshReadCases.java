@@ -16,7 +16,6 @@ import io.distributedlock.jpa.shop.Model.Contract;
 import io.distributedlock.jpa.shop.Model.Coupon;
 import io.distributedlock.jpa.shop.Model.Doc;
 import io.distributedlock.jpa.shop.Model.Item;
-import io.distributedlock.jpa.shop.Model.ItemView;
 import io.distributedlock.jpa.shop.Model.Money;
 import io.distributedlock.jpa.shop.Model.Offer;
 import io.distributedlock.jpa.shop.Model.OfferId;
@@ -290,13 +289,6 @@ abstract class FreshReadCases extends ShopFixture {
         stock.locked("page", () -> page.total += page.owner.phones.size());
         assertThat(texts("select owner from page where total = 3")).containsExactly("bob");
         assertThat(number("select count(*) from phone")).isEqualTo(2);
-    }
-
-    @Test
-    void immutableView() {
-        ItemView view = entities.find(ItemView.class, 1L);
-        other(SALE);
-        inCode("item:1", () -> assertThat(view.stock).isEqualTo(999));
     }
 
     @Test

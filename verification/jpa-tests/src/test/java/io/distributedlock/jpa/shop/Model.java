@@ -12,6 +12,7 @@ import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.FetchType;
 import jakarta.persistence.GeneratedValue;
+import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 import jakarta.persistence.IdClass;
 import jakarta.persistence.Inheritance;
@@ -33,11 +34,13 @@ import jakarta.validation.constraints.Size;
 import java.io.Serializable;
 import java.math.BigDecimal;
 import java.sql.Blob;
+import java.time.Instant;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.hibernate.annotations.Cache;
 import org.hibernate.annotations.CacheConcurrencyStrategy;
@@ -116,6 +119,7 @@ final class Model {
     public static class Place {
         String aisle;
         Integer shelf;
+        Instant seen;
     }
 
     @Entity(name = "Review")
@@ -261,6 +265,7 @@ final class Model {
         BigDecimal price;
 
         LocalDateTime touched;
+        float ratio;
     }
 
     @Embeddable
@@ -282,14 +287,15 @@ final class Model {
         int total;
     }
 
+    /** Its ID does not identify a row for long. */
     @Entity(name = "ItemView")
     @Immutable
-    @Subselect("select id, stock from item")
+    @Subselect("select row_number() over (order by sku) as id, id as item from item where stock = 1000")
     public static class ItemView {
         @Id
         Long id;
 
-        int stock;
+        Long item;
     }
 
     @Entity(name = "Bin")
@@ -359,6 +365,57 @@ final class Model {
         @MapsId
         @OneToOne
         Payment payment;
+    }
+
+    /** Its row is inserted at once, and that of its wallet in the flush. */
+    @Entity(name = "Guest")
+    public static class Guest {
+        @Id
+        @GeneratedValue(strategy = GenerationType.IDENTITY)
+        Long id;
+
+        @ManyToOne
+        Category category;
+
+        @OneToOne(mappedBy = "guest", cascade = CascadeType.ALL)
+        Wallet wallet;
+
+        @OneToMany(mappedBy = "guest", cascade = CascadeType.ALL, orphanRemoval = true)
+        Set<Wish> wishes = new HashSet<>();
+    }
+
+    @Entity(name = "Wallet")
+    public static class Wallet {
+        @Id
+        Long id;
+
+        @MapsId
+        @OneToOne
+        Guest guest;
+
+        int balance;
+    }
+
+    /** Its hash code depends on a mutable attribute, as with Lombok's defaults. */
+    @Entity(name = "Wish")
+    public static class Wish {
+        @Id
+        Long id;
+
+        @ManyToOne
+        Guest guest;
+
+        int amount;
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Wish wish && id.equals(wish.id) && amount == wish.amount;
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(id, amount);
+        }
     }
 
     @Entity(name = "Cart")

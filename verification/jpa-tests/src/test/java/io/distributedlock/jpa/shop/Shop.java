@@ -21,9 +21,10 @@ final class Shop implements AutoCloseable {
 
     static final String SALE = "update item set stock = stock - 1 where id = 1";
 
-    private static final String TABLES = "phone page tag review offer item category doc meter customer_role customer"
-            + " shop_role profile bin refund receipt card payment step amount stop cart coupon_code coupon voucher"
-            + " contract_aud contract entry";
+    private static final String TABLES =
+            "wish wallet guest phone page tag review offer item category doc meter customer_role customer"
+                    + " shop_role profile bin refund receipt card payment step amount stop cart coupon_code coupon voucher"
+                    + " contract_aud contract entry";
 
     final ConfigurableApplicationContext context;
     final JdbcTemplate other;

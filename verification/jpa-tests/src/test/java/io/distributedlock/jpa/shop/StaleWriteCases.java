@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.distributedlock.jpa.second.Entry;
+import io.distributedlock.jpa.shop.Model.Cart;
 import io.distributedlock.jpa.shop.Model.Coupon;
 import io.distributedlock.jpa.shop.Model.Item;
 import io.distributedlock.jpa.shop.Model.Page;
@@ -117,20 +118,27 @@ abstract class StaleWriteCases extends ShopFixture {
         List<Review> early = item.reviews;
         assertThat(early).hasSize(2);
         other("delete from review where id = -1");
-        isOutdated("reviews", () -> early.add(Review.of(item, "r3")));
+        isOutdated("Item.reviews", () -> early.add(Review.of(item, "r3")));
     }
 
     @Test
     void modifiedEmbeddedValueFromBeforeTheLock() {
         Place early = item().place;
         other("update item set shelf = 2");
-        isOutdated("place", () -> early.shelf++);
+        isOutdated("Item.place", () -> early.shelf++);
+    }
+
+    @Test
+    void modifiedElementFromBeforeTheLock() {
+        Place early = entities.find(Cart.class, 1L).stops.get(0);
+        other("insert into stop (cart_id, aisle, shelf) values (1, 'B', 1)");
+        isOutdated("Cart.stops", () -> early.shelf++);
     }
 
     private void isOutdated(String attribute, Runnable change) {
         assertThatExceptionOfType(OptimisticLockingFailureException.class)
                 .isThrownBy(() -> stock.locked("item:1", change))
-                .withMessageContainingAll("Item." + attribute, "Get it from the entity under the lock");
+                .withMessageContainingAll(attribute, "Get it from the entity under the lock");
     }
 
     private void loadMany() {
