@@ -17,6 +17,7 @@ import io.distributedlock.jpa.shop.Model.Guest;
 import io.distributedlock.jpa.shop.Model.Item;
 import io.distributedlock.jpa.shop.Model.ItemView;
 import io.distributedlock.jpa.shop.Model.Meter;
+import io.distributedlock.jpa.shop.Model.Money;
 import io.distributedlock.jpa.shop.Model.Page;
 import io.distributedlock.jpa.shop.Model.Place;
 import io.distributedlock.jpa.shop.Model.Profile;
@@ -450,6 +451,43 @@ abstract class CorrectApplications extends ShopFixture {
             coupon.deleted = false;
         });
         assertThat(number("select count(*) from coupon where deleted = false")).isEqualTo(2);
+    }
+
+    @Test
+    void restrictionHidesTheTargetOfAnAssociation() {
+        other("update cart set coupon_id = 2");
+        stock.inTransaction(() -> {
+            Cart cart = entities.find(Cart.class, 1L);
+            inCode("cart", () -> cart.money = new Money(1, "EUR"));
+        });
+        assertThat(number("select cents from cart")).isEqualTo(1);
+    }
+
+    @Test
+    void keyOfAMapChangesItsHashCode() {
+        other(
+                "insert into wish (id, amount) values (1, 1)",
+                "insert into wished (cart_id, wish_id, times) values (1, 1, 7)");
+        Cart cart = entities.find(Cart.class, 1L);
+        Wish wish = entities.find(Wish.class, 1L);
+        assertThat(cart.wished.get(wish)).isEqualTo(7);
+        other("update wish set amount = 2");
+        stock.locked("cart", () -> cart.wished.merge(wish, 1, Integer::sum));
+        assertThat(texts("select times from wished")).containsExactly("8");
+    }
+
+    @Test
+    void elementOfALargeSetChangesItsHashCode() {
+        other("insert into guest (id) values (1)");
+        for (int id = 1; id <= 101; id++) {
+            other("insert into wish (id, guest_id, amount) values (%s, 1, 1)".formatted(id));
+        }
+        Guest guest = entities.find(Guest.class, 1L);
+        assertThat(guest.wishes).hasSize(101);
+        Wish wish = entities.find(Wish.class, 50L);
+        other("update wish set amount = 2 where id = 50");
+        stock.locked("guest:1:wish:50", () -> guest.wishes.remove(wish));
+        assertThat(number("select count(*) from wish")).isEqualTo(100);
     }
 
     @Test

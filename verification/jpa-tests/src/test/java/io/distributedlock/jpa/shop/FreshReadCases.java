@@ -25,6 +25,7 @@ import io.distributedlock.jpa.shop.Model.Profile;
 import io.distributedlock.jpa.shop.Model.Review;
 import io.distributedlock.jpa.shop.Model.Settings;
 import io.distributedlock.jpa.shop.Model.Voucher;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -203,6 +204,23 @@ abstract class FreshReadCases extends ShopFixture {
     }
 
     @Test
+    void setOfValuesWithoutEquals() {
+        other("insert into spot (cart_id, aisle) values (1, 'A')");
+        Cart cart = entities.find(Cart.class, 1L);
+        assertThat(cart.spots).hasSize(1);
+        other("insert into spot (cart_id, aisle) values (1, 'B')");
+        inCode("cart", () -> assertThat(cart.spots).hasSize(2));
+    }
+
+    @Test
+    void newTransactionInsideOneOfAnotherManager() {
+        Item item = item();
+        other(SALE);
+        inTransactionOf("second", () -> stock.separately(item::sell));
+        assertThat(storedStock()).isEqualTo(998);
+    }
+
+    @Test
     void filteredCollectionStaysFiltered() {
         entities.unwrap(Session.class).enableFilter("by_body").setParameterList("bodies", List.of("r2", "r3"));
         Item item = item();
@@ -289,6 +307,14 @@ abstract class FreshReadCases extends ShopFixture {
         stock.locked("page", () -> page.total += page.owner.phones.size());
         assertThat(texts("select owner from page where total = 3")).containsExactly("bob");
         assertThat(number("select count(*) from phone")).isEqualTo(2);
+    }
+
+    @Test
+    void wholeNumberIsNotTakenForARoundedOne() throws Exception {
+        Page page = page();
+        stock.inTransaction(() -> page.credit = new BigDecimal("0.40"));
+        other("update page set credit = 0");
+        inCode("page", () -> assertThat(page.credit).isZero());
     }
 
     @Test

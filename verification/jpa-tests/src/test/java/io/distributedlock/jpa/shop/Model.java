@@ -23,6 +23,7 @@ import jakarta.persistence.Lob;
 import jakarta.persistence.ManyToMany;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.MapKeyColumn;
+import jakarta.persistence.MapKeyJoinColumn;
 import jakarta.persistence.MapsId;
 import jakarta.persistence.OneToMany;
 import jakarta.persistence.OneToOne;
@@ -44,6 +45,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.hibernate.annotations.Cache;
 import org.hibernate.annotations.CacheConcurrencyStrategy;
+import org.hibernate.annotations.ColumnDefault;
 import org.hibernate.annotations.DynamicUpdate;
 import org.hibernate.annotations.Filter;
 import org.hibernate.annotations.FilterDef;
@@ -264,6 +266,10 @@ final class Model {
         @Column(precision = 9, scale = 2)
         BigDecimal price;
 
+        /** PostgreSQL keeps the scale of each value. */
+        @Column(columnDefinition = "numeric")
+        BigDecimal credit;
+
         LocalDateTime touched;
         float ratio;
     }
@@ -374,6 +380,9 @@ final class Model {
         @GeneratedValue(strategy = GenerationType.IDENTITY)
         Long id;
 
+        @ColumnDefault("0")
+        int visits;
+
         @ManyToOne
         Category category;
 
@@ -441,6 +450,19 @@ final class Model {
         @ElementCollection
         @CollectionTable(name = "stop")
         List<Place> stops;
+
+        @ElementCollection
+        @CollectionTable(name = "spot")
+        Set<Place> spots;
+
+        @ElementCollection
+        @CollectionTable(name = "wished")
+        @MapKeyJoinColumn(name = "wish_id")
+        @Column(name = "times")
+        Map<Wish, Integer> wished;
+
+        @ManyToOne
+        Coupon coupon;
     }
 
     @Embeddable

@@ -8,8 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import io.distributedlock.jpa.second.Entry;
 import io.distributedlock.jpa.shop.Model.Cart;
 import io.distributedlock.jpa.shop.Model.Coupon;
+import io.distributedlock.jpa.shop.Model.Guest;
 import io.distributedlock.jpa.shop.Model.Item;
+import io.distributedlock.jpa.shop.Model.Money;
 import io.distributedlock.jpa.shop.Model.Page;
+import io.distributedlock.jpa.shop.Model.Payment;
 import io.distributedlock.jpa.shop.Model.Place;
 import io.distributedlock.jpa.shop.Model.Review;
 import java.time.LocalDateTime;
@@ -74,12 +77,55 @@ abstract class StaleWriteCases extends ShopFixture {
             other("update entry set total = 1");
             inCode("entry", () -> entry.total++);
         });
+        incrementsOrIsRefused("entry", "total", call);
+    }
+
+    @Test
+    void entityHasTheInverseSideOfAOneToOne() {
+        other("insert into receipt (id, payment_id) values (1, 1)");
+        incrementsOrIsRefused(
+                "payment",
+                "total",
+                () -> stock.inTransaction(() -> {
+                    Payment payment = entities.find(Payment.class, 1L);
+                    other("update payment set total = 1");
+                    inCode("payment", () -> payment.total++);
+                }));
+    }
+
+    @Test
+    void entitySharesItsIdWithAOneToOne() {
+        other("insert into guest (id, visits) values (1, 0)", "insert into wallet (guest_id, balance) values (1, 0)");
+        ThrowingCallable call = () -> stock.inTransaction(() -> {
+            Guest guest = entities.find(Guest.class, 1L);
+            other("update guest set visits = 1");
+            inCode("guest", () -> guest.visits++);
+        });
+        incrementsOrIsRefused("guest", "visits", call);
+    }
+
+    private void incrementsOrIsRefused(String table, String column, ThrowingCallable call) {
         if (shop.readsSnapshots()) {
-            isRefused("entry", call);
+            isRefused(table, call);
         } else {
             assertThatNoException().isThrownBy(call);
         }
-        assertThat(number("select total from entry")).isEqualTo(shop.readsSnapshots() ? 1 : 2);
+        assertThat(number("select %s from %s".formatted(column, table))).isEqualTo(shop.readsSnapshots() ? 1 : 2);
+    }
+
+    @Test
+    void emptyAssociationHasGotANewRow() {
+        Cart cart = entities.find(Cart.class, 1L);
+        loadMany();
+        isRefused(
+                "cart",
+                () -> stock.locked("cart", () -> {
+                    jdbc.queryForList("select id from coupon"); // fixes the snapshot
+                    other(
+                            "insert into coupon (id, total, deleted) values (3, 0, false)",
+                            "update cart set coupon_id = 3");
+                    cart.money = new Money(1, "EUR");
+                }));
     }
 
     @Test
