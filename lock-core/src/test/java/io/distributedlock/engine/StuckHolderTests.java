@@ -92,6 +92,22 @@ class StuckHolderTests extends EngineFixture {
     }
 
     @Test
+    void holderThatKeepsAListenerWaitingIsReportedOnce() {
+        EngineWiring.of(engine).orElseThrow().recognizeListeners(() -> CallOptions.Origin.LISTENER);
+        try (Lease stuck = hold(other)) {
+            CompletableFuture<Lease> call = engine.acquireAsync(stock);
+            time.pass(ofSeconds(50));
+            assertThat(log.lines()).isEmpty();
+
+            time.pass(ofSeconds(15));
+            assertThat(log.lines()).singleElement().asString().contains("token " + stuck.fencingToken());
+            time.pass(ofSeconds(300));
+            assertThat(log.lines()).hasSize(1);
+            assertThat(call.cancel(true)).as("it was still waiting").isTrue();
+        }
+    }
+
+    @Test
     void holderIsReportedToCallersThatDoNotWait() {
         assertOneWarning(other, stock.waitTime(ZERO));
     }

@@ -1,0 +1,115 @@
+package io.distributedlock.engine;
+
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.distributedlock.Lease;
+import io.distributedlock.LeaseGroup;
+import io.distributedlock.LockBackendException;
+import io.distributedlock.LockRequest;
+import io.distributedlock.internal.lease.CallOptions.Origin;
+import io.distributedlock.internal.lease.EngineWiring;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A message listener's call without a wait time. */
+class ListenerWaitTests extends EngineFixture {
+
+    private final EngineWiring wiring = EngineWiring.of(engine).orElseThrow();
+    private final AtomicInteger asked = new AtomicInteger();
+    private Origin origin = Origin.LISTENER;
+
+    @BeforeEach
+    void connect() {
+        wiring.recognizeListeners(() -> {
+            asked.incrementAndGet();
+            return origin;
+        });
+    }
+
+    private void failsAfter(Duration wait, CompletableFuture<?> call) {
+        time.pass(wait.minusMillis(100));
+        assertThat(call).isNotDone();
+        time.pass(ofMillis(200));
+        assertThat(call).isCompletedExceptionally();
+    }
+
+    @Test
+    void waitsUntilItGetsTheLock() {
+        Lease holder = other.acquire(order);
+        CompletableFuture<Lease> call = engine.acquireAsync(order);
+        time.pass(ofHours(1));
+        assertThat(call).isNotDone();
+
+        holder.close();
+        call.join().close();
+        nothingIsLeft();
+    }
+
+    @Test
+    void groupWaitsTooAndAsksOnce() {
+        Lease holder = other.acquire(order);
+        CompletableFuture<LeaseGroup> call =
+                engine.startCall(List.of(LockRequest.of("a"), order)).granted();
+        time.pass(ofSeconds(100));
+        holder.close();
+
+        call.join().close();
+        assertThat(asked).hasValue(1);
+    }
+
+    @Test
+    void explicitWaitTimeAndOtherCallersKeepTheirLimit() {
+        Lease holder = other.acquire(order);
+        failsAfter(ofSeconds(2), engine.acquireAsync(order.waitTime(ofSeconds(2))));
+        assertThat(engine.tryAcquire(order)).isEmpty();
+        assertThat(asked).hasValue(0);
+
+        origin = Origin.OTHER;
+        failsAfter(ofSeconds(5), engine.acquireAsync(order));
+        holder.close();
+    }
+
+    @Test
+    void waitInATransactionIsHalfALeaseAndDoublesUntilAGrant() {
+        origin = Origin.LISTENER_IN_TRANSACTION;
+        Lease holder = other.acquire(order);
+        failsAfter(ofMillis(7_500), engine.acquireAsync(order));
+        failsAfter(ofSeconds(15), engine.acquireAsync(order));
+        failsAfter(
+                ofSeconds(30),
+                engine.startCall(List.of(LockRequest.of("a"), order)).granted());
+        failsAfter(ofSeconds(60), engine.acquireAsync(order));
+        holder.close();
+        engine.acquire(order).close();
+
+        holder = other.acquire(order);
+        failsAfter(ofMillis(7_500), engine.acquireAsync(order));
+        holder.close();
+    }
+
+    @Test
+    void givesUpFiveSecondsAfterTheApplicationBeginsToClose() {
+        Lease holder = other.acquire(order);
+        CompletableFuture<Lease> call = engine.acquireAsync(order);
+        time.pass(ofSeconds(60));
+        wiring.applicationCloses();
+        failsAfter(ofSeconds(5), call);
+        assertThat(call)
+                .failsWithin(Duration.ZERO)
+                .withThrowableOfType(ExecutionException.class)
+                .withCauseInstanceOf(LockBackendException.class)
+                .withMessageContaining("the application closes");
+
+        failsAfter(ofSeconds(5), engine.acquireAsync(order));
+        holder.close();
+        engine.acquire(order).close();
+    }
+}
