@@ -25,9 +25,9 @@ import org.springframework.core.annotation.AliasFor;
  * {@link io.distributedlock.LockBackendException}. The method never runs without the lock, unless its
  * {@link #condition()} is false or {@link #onOutage()} says so.
  *
- * <p><b>Where it applies.</b> On a method, or on a class for the public methods that it declares. Annotations on a
- * method replace those on its class. Interfaces, superclasses and composed annotations work as well. Like all Spring
- * advice, the lock applies to calls from other beans only.
+ * <p><b>Where it applies.</b> On a method, or on a class for the public methods, jobs and listeners that it declares.
+ * Annotations on a method replace those on its class. Interfaces, superclasses and composed annotations work as well.
+ * Like all Spring advice, the lock applies to calls from other beans only.
  *
  * <p><b>Names</b> are strings with SpEL in <code>#{…}</code> and placeholders in <code>${…}</code>. SpEL sees the
  * parameters ({@code #id}, or {@code #p0} by position), the method and the bean ({@code #root.method},
@@ -98,7 +98,7 @@ public @interface DistributedLock {
     /**
      * How long a call waits while another holder has the lock; {@code "0"} = it does not wait.
      *
-     * @return a duration; empty = the property {@code lock.wait-time}
+     * @return a duration; empty = the property {@code lock.wait-time}, or no limit in a Kafka, RabbitMQ or JMS listener
      */
     String waitTime() default "";
 
@@ -119,12 +119,11 @@ public @interface DistributedLock {
     String maxHoldTime() default "";
 
     /**
-     * The minimum time for which the lock stays held, even if the method returns earlier. Useful for scheduled jobs,
-     * which instances with slightly different clocks start at slightly different times. If the method throws, the lock
-     * is released immediately. In Redis, MongoDB and SQL databases, the minimum also applies if the instance stops or
-     * dies. In ZooKeeper and etcd it does not: the lock ends with the instance's session.
+     * The minimum time for which the lock stays held, even if the method returns earlier. If the method throws, the
+     * lock is released immediately. In Redis, MongoDB and SQL databases, the minimum also applies if the instance stops
+     * or dies. In ZooKeeper and etcd it does not: the lock ends with the instance's session.
      *
-     * @return a duration; empty = the lock is released when the method ends
+     * @return a duration, or {@code auto} as in {@link ScheduledLock}; empty = none
      */
     String minHoldTime() default "";
 

@@ -2,8 +2,9 @@ package io.distributedlock.internal.job;
 
 import io.distributedlock.Lease;
 import io.distributedlock.internal.Backoff;
-import io.distributedlock.internal.job.JobRecords.RecordUnavailable;
+import io.distributedlock.internal.job.JobRecords.StoreUnavailable;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.NavigableSet;
@@ -54,6 +55,9 @@ final class PendingDueTimes {
         times.addAll(other.times);
         wait = other.waitTime().compareTo(waitTime()) > 0 ? other.wait : wait;
         awaitedAttempt = Math.max(awaitedAttempt, other.awaitedAttempt);
+        if (!job.takesOver()) {
+            times.headSet(times.last()).clear();
+        }
         while (times.size() > MAX_SIZE) {
             log.warn("{} has been waiting for its lock since {}; that run is dropped", job.method(), first().time());
             times.pollFirst();
@@ -68,10 +72,15 @@ final class PendingDueTimes {
     /**
      * Removes the due times that the last-run record covers.
      *
-     * @throws RecordUnavailable if the store does not reply
+     * @throws StoreUnavailable if the store does not reply
      */
     void removeSettled(LocalJob local, Lease lease) {
         JobState state = JobRecords.readEnd(job, lease, local.now());
+        Instant passed = job.schedule().passed(local.now());
+        if (!job.takesOver() && job.schedule().isCron() && passed.isAfter(first().time())) {
+            times.clear(); // only the latest due time is made up for, also if this instance has not fired for it
+            times.add(Due.at(passed));
+        }
         Due oldest = first();
         times.removeIf(due -> SkipPolicy.skips(job, local, state, due, true, false));
         // Other instances settle a newer due time in each period, which must not shorten the wait for an older one.
@@ -85,7 +94,7 @@ final class PendingDueTimes {
      * the write fails again, so that it cannot block the others.
      *
      * @return {@code false} if there is no such run
-     * @throws RecordUnavailable if the current records cannot be read
+     * @throws StoreUnavailable if the current records cannot be read
      */
     boolean recordEndedRun(LocalJob local, Lease lease, JobTimer timer) {
         for (Due due : times) {

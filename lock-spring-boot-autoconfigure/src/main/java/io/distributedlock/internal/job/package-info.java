@@ -12,7 +12,7 @@
  * <ul>
  *   <li><b>Startup.</b> {@code JobProcessor} extends Spring's post-processor, and {@code JobRegistrar} wraps each task
  *       in a {@code JobTask}. A {@code LockedJob} has the tasks of one method. {@code JobCheck} and {@code TaskCheck}
- *       reject jobs that cannot work, and {@code SharedLockWarning} reports those that skip each other.
+ *       reject jobs that cannot work, and {@code SharedLockCheck} reports those that skip each other.
  *   <li><b>Firing.</b> {@code Timetable} finds the {@code Due} time, and {@code Firing} carries it through the proxy.
  *       {@code SkippedCallWarning} reports a firing that does only a part of its work.
  *   <li><b>Running.</b> {@code JobRuns} gets what to run as a {@code JobSpec} (name, schedule, lock), a
@@ -20,7 +20,9 @@
  *       decides whether the run is still pending. {@code ActiveRuns} and {@code JobShutdown} handle a shutdown.
  *   <li><b>Records.</b> {@code JobRecords} reads two notes into a {@code JobState}: {@code RunStart} for the last run
  *       that started, and {@code JobNote} for the last that ended. {@code DueTimes} computes the missed ranges.
- *   <li><b>Takeover.</b> {@code Standby} waits for the lock, with a {@code PendingDueTimes} of due times for each job.
+ *       {@code RunMarks} replaces the records in a store without notes.
+ *   <li><b>Periods.</b> {@code PeriodEnds} adds a firing if the timer has fired too soon.
+ *   <li><b>Standby.</b> {@code Standby} waits for the lock, with a {@code PendingDueTimes} of due times for each job.
  *       After a crash, {@code InnerLocks} delays the next attempt.
  *   <li><b>Status.</b> {@code ScheduledJobs} has a {@code ListedJob} for each job, for the endpoint and the metrics.
  * </ul>
@@ -35,8 +37,9 @@
  * </pre>
  *
  * <p>If the lock is taken, {@code JobRuns.run} skips the firing, or passes it to {@code Standby} if the job has
- * {@code takeOver}. A takeover goes through the proxy again, so that the same advice applies. Its {@code Firing}, which
- * is a thread-local on both paths, then carries the claim that already holds the lock.
+ * {@code takeOver}. In an outage, both kinds of jobs stand by. A takeover goes through the proxy again, so that the
+ * same advice applies. Its {@code Firing}, which is a thread-local on both paths, then carries the claim that already
+ * holds the lock.
  *
  * <p>A run enters its lock twice. {@code JobRuns} holds it around the records, and the {@code JobBody} reenters it
  * through the interceptor, which handles a loss, the transaction and the fence as for any locked call.

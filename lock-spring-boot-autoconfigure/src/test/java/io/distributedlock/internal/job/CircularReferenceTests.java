@@ -76,7 +76,7 @@ class CircularReferenceTests extends SpringJobFixture {
 
         @Async
         @Scheduled(fixedRate = 60_000)
-        @DistributedLock("job")
+        @DistributedLock(name = "job", waitTime = "5s")
         public void run() {
             record();
         }

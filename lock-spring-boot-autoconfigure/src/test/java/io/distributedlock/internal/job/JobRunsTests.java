@@ -148,7 +148,9 @@ class JobRunsTests extends JobFixture {
         schedule = "afterAMinute";
         one.runAt(DUE);
         Instance last = isOwn ? one : two;
-        last.runAt(DUE.plusSeconds(60), () -> last.now = DUE.plusSeconds(70));
+        last.now = DUE.plusSeconds(60);
+        PlainRunner slow = last.task(() -> last.now = DUE.plusSeconds(70));
+        last.jobs.run(slow.job(), slow, new Due(last.now, true, Duration.ZERO, null), slow.body());
         one.now = DUE.plusSeconds(75);
         PlainRunner task = one.task(() -> {});
         Due due = new Due(DUE.plusSeconds(second), true, Duration.ZERO, null);

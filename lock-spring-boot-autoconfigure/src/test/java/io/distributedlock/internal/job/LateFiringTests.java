@@ -105,23 +105,13 @@ class LateFiringTests extends JobFixture {
     }
 
     @Test
-    void periodicJobReliesOnItsMinHoldTime() {
+    void periodicJobWithoutAMinHoldTimeRunsOnEachInstance() {
         schedule = "afterAMinute";
 
         one.runAt(DUE);
         two.runAt(DUE.plusSeconds(35));
 
         assertThat(runs).containsExactly("one", "two");
-    }
-
-    @Test
-    void lateFiringWarnsIfTheStoreHasNoNotes(CapturedOutput log) {
-        assertWarnsOnlyIfLate("withoutNotes()", new UnsupportedOperationException("no notes"), log);
-    }
-
-    @Test
-    void lateFiringWarnsIfTheRecordCannotBeRead(CapturedOutput log) {
-        assertWarnsOnlyIfLate("unreadable()", new IllegalStateException("no reply"), log);
     }
 
     @ParameterizedTest
@@ -151,18 +141,6 @@ class LateFiringTests extends JobFixture {
         assertThat(runs).containsExactly("dying", "late");
     }
 
-    @Test
-    void runIsRecordedIfItsRecordCanBeReadAfterwards() {
-        Instance late = failingToRead(1, new IllegalStateException("no reply"));
-        one.runAt(DUE);
-
-        late.runAt(DUE.plusSeconds(60));
-        late.engine.close();
-        two.runAt(DUE.plusSeconds(95));
-
-        assertThat(runs).containsExactly("one", "late");
-    }
-
     private Instance failingToRead(int times, RuntimeException failure) {
         LockBackend client = store.anotherClient();
         AtomicInteger reads = new AtomicInteger();
@@ -179,20 +157,5 @@ class LateFiringTests extends JobFixture {
                         : CompletableFuture.failedFuture(failure);
             }
         });
-    }
-
-    private void assertWarnsOnlyIfLate(String name, RuntimeException failure, CapturedOutput log) {
-        method = name;
-        lock = lock.minHoldTime(Duration.ofSeconds(30));
-        Instance late = failingToRead(Integer.MAX_VALUE, failure);
-
-        late.runAt(DUE.plusSeconds(29));
-        assertThat(log).doesNotContain(name + ", due");
-        late.engine.forceRelease(JOB);
-        late.runAt(DUE.plusSeconds(95));
-        late.engine.close();
-
-        assertThat(runs).containsExactly("late", "late");
-        assertThat(log).contains(name + ", due " + DUE.plusSeconds(60) + ", may run twice: it starts 35s late");
     }
 }

@@ -266,13 +266,6 @@ class RunNowTests extends SpringJobFixture {
                 });
     }
 
-    @Test
-    void startupWarningAboutAMissingMinHoldTimeMentionsTheRecord(CapturedOutput log) {
-        application(Report.class)
-                .run(context -> assertThat(log)
-                        .contains("runs it again if the store cannot provide the record of the last run"));
-    }
-
     static class LaterAtARate extends Recording {
         @Scheduled(fixedRateString = "1h", initialDelayString = "1h")
         @ScheduledLock("job")

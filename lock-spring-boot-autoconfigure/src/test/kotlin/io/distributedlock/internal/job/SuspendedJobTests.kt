@@ -18,7 +18,7 @@ import org.springframework.scheduling.annotation.Scheduled
 
 /** A scheduled coroutine is a run like any other, and ends when the coroutine does. */
 @Tag("integrations")
-class SuspendedJobTests {
+internal class SuspendedJobTests : TwoInstancesFixture() {
 
     @Configuration(proxyBeanMethods = false)
     @EnableScheduling
@@ -34,6 +34,20 @@ class SuspendedJobTests {
             delay(1)
             runs.incrementAndGet()
         }
+    }
+
+    internal open class DailyJob(private val seen: Seen) {
+        @Scheduled(fixedDelayString = "24h")
+        @ScheduledLock("job")
+        open suspend fun run() {
+            delay(1)
+            seen.all.add("run")
+        }
+    }
+
+    @Test
+    fun `instances share the period of a suspend function`() {
+        assertRunsOnceADay(DailyJob::class.java)
     }
 
     @Test

@@ -119,7 +119,7 @@ public final class UnusualBeans {
         Partner partner;
 
         @Scheduled(fixedDelay = 60_000)
-        @DistributedLock("report")
+        @DistributedLock(name = "report", waitTime = "5s")
         public void tick() {
             Journal.TICKS.release();
         }

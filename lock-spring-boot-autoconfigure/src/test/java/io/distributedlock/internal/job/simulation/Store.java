@@ -5,6 +5,7 @@ import io.distributedlock.spi.BackendStatus;
 import io.distributedlock.spi.LockBackend;
 import io.distributedlock.spi.queue.QueueBackend.Stored;
 import io.distributedlock.spi.queue.SimulatedQueueBackend;
+import io.distributedlock.spi.support.Causes;
 import io.distributedlock.spi.support.ForwardingLockBackend;
 import java.io.IOException;
 import java.time.Duration;
@@ -92,6 +93,11 @@ final class Store {
         @Override
         protected LockBackend delegate() {
             return backend;
+        }
+
+        @Override
+        public boolean isOutage(Throwable failure) {
+            return Causes.contain(failure, IOException.class::isInstance);
         }
 
         @Override

@@ -13,7 +13,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 
 @ExtendWith(OutputCaptureExtension.class)
 @ResourceLock(Resources.GLOBAL)
-class SharedLockWarningTests extends SpringJobFixture {
+class SharedLockCheckTests extends SpringJobFixture {
 
     private static final String WARNING = "have the same lock";
 
@@ -48,12 +48,33 @@ class SharedLockWarningTests extends SpringJobFixture {
     }
 
     @Test
-    void twoBeansOfOneClassAreTwoJobs(CapturedOutput log) {
+    void twoBeansOfOneClassAreTwoJobs() {
         application()
                 .withPropertyValues("nightly=-")
                 .withBean("prices", Copied.class)
                 .withBean("offers", Copied.class)
-                .run(context -> assertThat(log).containsOnlyOnce(WARNING).contains("'prices'", "'offers'"));
+                .run(context -> assertThat(context).getFailure().hasMessageContainingAll("'prices'", "'offers'"));
+    }
+
+    static class SameSchedule {
+        @Scheduled(cron = "0 0 2 * * *")
+        @ScheduledLock(name = "stock", minHoldTime = "${hold:auto}")
+        public void count() {}
+
+        @Scheduled(cron = "${nightly:0 0 2 * * *}")
+        @ScheduledLock(name = "stock", minHoldTime = "${hold:auto}")
+        public void order() {}
+    }
+
+    @Test
+    void sameLockAndScheduleFailAtStartupIfOneJobWouldNeverRun() {
+        application(SameSchedule.class)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasMessageContainingAll("count()", "order()", "'stock'", "Give each its own name"));
+        application(SameSchedule.class)
+                .withPropertyValues("hold=0")
+                .run(context -> assertThat(context).hasNotFailed());
     }
 
     @Test
