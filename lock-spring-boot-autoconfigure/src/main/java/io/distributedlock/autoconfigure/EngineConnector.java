@@ -2,6 +2,7 @@ package io.distributedlock.autoconfigure;
 
 import io.distributedlock.LockListener;
 import io.distributedlock.LockManager;
+import io.distributedlock.aop.ListenerContainers;
 import io.distributedlock.engine.LockEngine;
 import io.distributedlock.internal.lease.EngineWiring;
 import java.util.List;
@@ -90,6 +91,7 @@ final class EngineConnector implements BeanPostProcessor, PriorityOrdered, Smart
     private void connect(LockEngine engine, EngineWiring wiring, String name) {
         if (wiring.connect(epoch)) {
             engines.add(engine);
+            wiring.recognizeListeners(ListenerContainers::origin);
             transactions.ifAvailable(available -> available.connect(engine, name));
             listeners.addTo(wiring);
         }

@@ -1,15 +1,18 @@
 package smoke;
 
-import io.distributedlock.Lease;
+import io.distributedlock.LockManager;
+import io.distributedlock.LockRequest;
 import io.distributedlock.annotation.DistributedLock;
+import jakarta.jms.ConnectionFactory;
 import java.io.IOException;
-import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Import;
 import org.springframework.jms.annotation.JmsListener;
+import org.springframework.jms.connection.JmsTransactionManager;
 import org.springframework.jms.core.JmsTemplate;
+import org.springframework.transaction.support.TransactionTemplate;
 
 class JmsRecipeTests extends RecipeFixture {
 
@@ -21,20 +24,34 @@ class JmsRecipeTests extends RecipeFixture {
 
     static class Listeners {
 
+        private final LockManager locks;
+        private final TransactionTemplate transactions;
+
+        Listeners(LockManager locks, ConnectionFactory connections) {
+            this.locks = locks;
+            this.transactions = new TransactionTemplate(new JmsTransactionManager(connections));
+        }
+
+        @JmsListener(destination = "transaction")
+        public void inTransaction(OrderEvent event) {
+            transactions.executeWithoutResult(
+                    status -> locks.withLock(LockRequest.of("order:" + event.orderId()), () -> advised.book(event)));
+        }
+
         @JmsListener(destination = "orders", concurrency = ALL)
-        @DistributedLock(name = "order:#{#event.orderId}", waitTime = "10m")
+        @DistributedLock("order:#{#event.orderId}")
         public void receive(OrderEvent event) {
             advised.book(event);
         }
 
         @JmsListener(destination = "whole", concurrency = ALL)
-        @DistributedLock(name = "order:#{#event}", waitTime = "10m")
+        @DistributedLock("order:#{#event}")
         public void wholeEvent(OrderEvent event) {
             control.book(event);
         }
 
         @JmsListener(destination = "brief", concurrency = ALL)
-        @DistributedLock(name = "order:#{#event.orderId}", waitTime = "500ms")
+        @DistributedLock(name = ORDER, waitTime = CONTROL_WAIT)
         public void brief(OrderEvent event) {
             control.book(event);
         }
@@ -56,28 +73,7 @@ class JmsRecipeTests extends RecipeFixture {
     }
 
     @Test
-    void holderThatOutlastsTenShortWaitsLosesNoMessage() {
-        List<OrderEvent> events = List.of(new OrderEvent("held", 1));
-        try (Lease held = hold("order:held")) {
-            send("orders", 0, events.get(0));
-            send("brief", 0, events.get(0));
-            awaitThat(() -> !dropped.isEmpty());
-        }
-
-        assertOnlyTheControlLoses(events, events);
-    }
-
-    @Test
-    void outageLosesNoMessage() throws IOException {
-        stopRedis();
-        List<OrderEvent> events = sendToEachConsumer("orders");
-        List<OrderEvent> brief = sendToEachConsumer("brief");
-        try {
-            awaitThat(() -> dropped.size() >= CONSUMERS);
-        } finally {
-            startRedis();
-        }
-
-        assertOnlyTheControlLoses(events, brief);
+    void longHolderLosesNoMessage() {
+        assertLongHolderLosesNoMessage("orders", "transaction");
     }
 }

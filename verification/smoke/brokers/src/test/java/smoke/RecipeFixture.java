@@ -23,14 +23,17 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * An application with a real broker, and locks in Redis. Each test also has a control: a listener that ignores the
- * recipe's advice. A fault lasts until the control has lost a message.
+ * An application with a real broker, and locks in Redis. A fault lasts until a control has lost a message: a listener
+ * that sets a wait time. A listener that used the default wait time, which is shorter, would lose its message.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class RecipeFixture {
 
     /** More than may wait during an outage. */
     static final int CONSUMERS = 20;
+
+    static final String ORDER = "order:#{#event.orderId}";
+    static final String CONTROL_WAIT = "500ms";
 
     static final Ledger advised = new Ledger();
     static final Ledger control = new Ledger();
@@ -40,6 +43,8 @@ abstract class RecipeFixture {
 
     ConfigurableApplicationContext application;
     private int port;
+    private Class<?> type;
+    private String[] properties;
     private Process redis;
 
     /** @param consumer the consumer to prefer, if the broker lets the sender choose */
@@ -52,10 +57,16 @@ abstract class RecipeFixture {
     }
 
     void start(Class<?> type, String... properties) throws IOException {
+        this.type = type;
+        this.properties = properties;
         port = freePort();
         startRedis();
+        startApplication();
+    }
+
+    void startApplication() {
         application = new SpringApplicationBuilder(type)
-                .properties("lock.redis.url=redis://127.0.0.1:" + port)
+                .properties("lock.redis.url=redis://127.0.0.1:" + port, "lock.wait-time=100ms")
                 .properties(properties)
                 .run();
     }
@@ -111,6 +122,35 @@ abstract class RecipeFixture {
 
         assertThat(advised.booked).containsExactlyInAnyOrderElementsOf(sent);
         assertThat(control.booked).hasSizeLessThan(sentToControl.size());
+    }
+
+    /** Sends a message to each destination, all for an order whose lock is held. */
+    void assertLongHolderLosesNoMessage(String... destinations) {
+        List<OrderEvent> events = IntStream.range(0, destinations.length)
+                .mapToObj(i -> new OrderEvent("held", i))
+                .toList();
+        OrderEvent ofControl = new OrderEvent("held", -1);
+        try (Lease held = hold("order:held")) {
+            events.forEach(event -> send(destinations[event.number()], 0, event));
+            send("brief", 0, ofControl);
+            awaitThat(() -> dropped.contains(ofControl.text()));
+        }
+
+        assertOnlyTheControlLoses(events, List.of(ofControl));
+    }
+
+    @Test
+    void outageLosesNoMessage() throws IOException {
+        stopRedis();
+        List<OrderEvent> events = sendToEachConsumer("orders");
+        List<OrderEvent> brief = sendToEachConsumer("brief");
+        try {
+            awaitThat(() -> dropped.size() >= CONSUMERS);
+        } finally {
+            startRedis();
+        }
+
+        assertOnlyTheControlLoses(events, brief);
     }
 
     @Test

@@ -119,12 +119,12 @@ class RecipesTests {
     }
 
     @Test
-    void messageWaitsForTheOneBeforeIt() {
+    void backgroundTaskWaitsForTheHolder() {
         application(
                 (context, locks) -> {
                     Recipes.Messages messages = context.getBean(Recipes.Messages.class);
                     Lease before = Locking.anotherHolderOf("order:7", locks);
-                    CompletableFuture<Void> next = CompletableFuture.runAsync(() -> messages.receive("7"));
+                    CompletableFuture<Void> next = CompletableFuture.runAsync(() -> messages.archive("7"));
                     await().until(() -> locks.waiting().containsKey("order:7"));
                     assertThat(messages.orders()).isEmpty();
                     before.close();

@@ -107,7 +107,7 @@ public final class Recipes {
         private final List<String> orders = new CopyOnWriteArrayList<>();
 
         @DistributedLock(name = "order:#{#order}", waitTime = "30s")
-        public void receive(String order) {
+        public void archive(String order) {
             orders.add(order);
         }
 
