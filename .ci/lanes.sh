@@ -1,6 +1,6 @@
 # The lanes of .ci/run. The steps of the lane NAME are in the function lane_NAME, and the workflow has a job for each.
 
-lanes_with_servers=(redis-zookeeper etcd mongodb databases faults applications server-versions jdk25 spring-boot)
+lanes_with_servers=(redis-zookeeper etcd mongodb databases faults applications server-versions spring-boot)
 lanes=(verify lint site simulations starvation "${lanes_with_servers[@]}" release)
 
 on() { # NAME DIRECTORY TESTS ARGUMENT...
@@ -64,20 +64,8 @@ lane_verify() {
 }
 
 lane_lint() {
-  lint() { # ARGUMENT...
-    step "Static checks with $("${JAVA_HOME:+$JAVA_HOME/bin/}javac" -version)"
-    build -T1 -Plint,model,released clean "$@"
-  }
-  if ! does_without JDK-25; then
-    if $all; then
-      lint verify -DskipTests
-    else # only the warnings of the oldest compiler, and NullAway: the other checks are slow, and follow
-      lint test-compile -Dspotless.check.skip -Dcheckstyle.skip '-Derrorprone=-Xplugin:ErrorProne -XepDisableAllChecks'
-    fi
-    # A newer compiler finds more: the null checks of generics need the type annotations that javac 17 drops from class files.
-    export JAVA_HOME=$jdk25
-  fi
-  lint verify -DskipTests
+  step "Static checks"
+  build -T1 -Plint,model,released clean verify -DskipTests
 
   # A later JDK may remove any of them. Tests run in other JVMs, which never have this access.
   step "The README's build, in a copy that has no access to the compiler's internals"
@@ -168,20 +156,6 @@ lane_server-versions() {
     'Server*ContractTests$OnPostgres,DatabaseStormTests$OnPostgres,RestartTests$OnPostgres,JdbcFenceOnPostgresTests,Aged*Tests'
 }
 
-lane_jdk25() {
-  if ! does_without JDK-25; then
-    step "The engine on each store, jobs and shutdown with JDK 25, including virtual threads"
-    on_virtual_threads='*LockManager*,ScheduledJobTests,TaskShutdownTests,OverlapTests'
-    JAVA_HOME=$jdk25 build "${slow[@]}" test -Dgroups='!stores & !topologies & (!faults | timing)' \
-      -Dtest="$on_virtual_threads" -pl verification/integration-tests -am
-    expect_tests $journal "$on_virtual_threads"
-    if $all; then
-      step "The tests of the core with JDK 25"
-      JAVA_HOME=$jdk25 build test -Pcompiled -pl lock-core
-    fi
-  fi
-}
-
 lane_spring-boot() {
   published=(-Dmaven.test.skip -pl '!sample-app,!verification/benchmarks,!verification/integration-tests,!verification/project-checks')
   if $all; then
@@ -207,11 +181,11 @@ lane_spring-boot() {
   boot3+=,ShopOnH2Tests,OtherSetupTests,TenantTests,EnhancedEntityTests,HibernateLinksTests
   if $all; then aot=(-Paot); boot3+=,DifferentialTests; else aot=(); fi
   with_boot 3.5.16 $boot3 "${aot[@]}"
-  with_boot 4.2.0 $full,DifferentialTests,SbomTests -Dsmoke.peer=3.5.16 "${aot[@]}"
+  with_boot 4.2.1 $full,DifferentialTests,SbomTests -Dsmoke.peer=3.5.16 "${aot[@]}"
   if $all; then
     with_boot 3.4.13 UnsupportedVersionTests -pl minimal -Pboot3 -Dspring-boot.aot.skip
-    with_boot 4.0.10 $small -pl links,minimal
-    with_boot 4.1.3 $small -pl links,minimal
+    with_boot 4.0.11 $small -pl links,minimal
+    with_boot 4.1.4 $small -pl links,minimal
   fi
 }
 

@@ -8,10 +8,8 @@ updates:
       maven-plugins:
         patterns: ['*-plugin']
     ignore:
-      # pom.xml says why these are pinned.
+      # pom.xml says why it is pinned.
       - dependency-name: io.etcd:jetcd-core
-      - dependency-name: com.google.errorprone:error_prone_core
-      - dependency-name: com.uber.nullaway:nullaway
   - package-ecosystem: github-actions
     directory: /
     schedule:

@@ -21,7 +21,7 @@ jobs:
       fail-fast: false
       matrix:
         # The lanes of .ci/lanes.sh.
-        lane: [verify, lint, site, simulations, starvation, redis-zookeeper, etcd, mongodb, databases, faults, applications, server-versions, jdk25, spring-boot, release]
+        lane: [verify, lint, site, simulations, starvation, redis-zookeeper, etcd, mongodb, databases, faults, applications, server-versions, spring-boot, release]
         exclude:
           - lane: ${{ inputs.all && 'none' || 'release' }}
     runs-on: ubuntu-latest
@@ -40,10 +40,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          # The last one is the default.
-          java-version: |
-            25
-            17
+          java-version: 25
           cache: maven
       # The action caches the repository under HOME, but in a container Java would use root's home.
       - run: echo "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" >> "$GITHUB_ENV"

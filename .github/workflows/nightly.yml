@@ -26,7 +26,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       # Each run has its own range of seeds. A failure prints the command that replays its seed.
       - run: >
@@ -45,7 +45,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       # The README's command. With CI=true, a test without its server would fail instead of being skipped.
       - shell: pwsh
@@ -65,7 +65,7 @@ jobs:
           distribution: temurin
           java-version: ${{ steps.newest.outputs.version }}
           cache: maven
-      # Without the profile lint: the Error Prone that runs on JDK 17 does not run on JDK 27.
+      # Without the profile lint: Error Prone uses the compiler's internals, which a new JDK may change.
       - run: LOCK_TEST_HIDE_SERVERS=true CI='' ./mvnw -B -ntp verify
   pauses:
     runs-on: ubuntu-latest
@@ -75,7 +75,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - run: LOCK_TEST_HIDE_SERVERS=true CI='' .ci/with-pauses ./mvnw -B -ntp verify
   databases:
@@ -106,7 +106,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - run: docker run --detach --name database ${{ matrix.container }}
       - run: ./mvnw -B -ntp -N dependency:copy '-Dartifact=${{ matrix.driver }}' "-DoutputDirectory=$RUNNER_TEMP/driver"
@@ -124,7 +124,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - run: |
           curl -fsSL https://github.com/etcd-io/etcd/releases/download/v3.6.13/etcd-v3.6.13-linux-amd64.tar.gz | tar -xz -C "$RUNNER_TEMP"

@@ -19,7 +19,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - run: .ci/release "${GITHUB_REF_NAME#v}"
         env:
           SIGNING_KEY: ${{ secrets.SIGNING_KEY }}

@@ -80,7 +80,7 @@ final class LockLog implements LockListener {
     }
 
     private void withHolder(String name, Consumer<String> line) {
-        var unused = CompletableFuture.completedFuture(name)
+        var _ = CompletableFuture.completedFuture(name)
                 .thenCompose(backend::inspect)
                 .whenComplete((lock, failure) -> line.accept(LockExceptions.heldBy(failure == null ? lock : null)));
     }

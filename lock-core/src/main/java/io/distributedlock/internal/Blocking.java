@@ -108,7 +108,7 @@ public final class Blocking {
 
     private static CountDownLatch endOf(CompletableFuture<?> future) {
         CountDownLatch end = new CountDownLatch(1);
-        Object unused = future.whenComplete((value, failure) -> end.countDown());
+        Object _ = future.whenComplete((value, failure) -> end.countDown());
         return end;
     }
 }

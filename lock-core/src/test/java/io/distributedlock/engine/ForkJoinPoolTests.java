@@ -101,7 +101,7 @@ class ForkJoinPoolTests {
         CompletableFuture<Boolean> ranOtherTaskInside = CompletableFuture.supplyAsync(
                 () -> {
                     caller.set(Thread.currentThread());
-                    Object unused = CompletableFuture.runAsync(() -> ranOtherTask.set(true), exhausted);
+                    Object _ = CompletableFuture.runAsync(() -> ranOtherTask.set(true), exhausted);
                     call.run.accept(engine);
                     return ranOtherTask.get();
                 },

@@ -1,6 +1,7 @@
 package io.distributedlock.engine;
 
 import static java.time.Duration.ZERO;
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -101,7 +102,7 @@ class StuckHolderTests extends EngineFixture {
 
             time.pass(ofSeconds(15));
             assertThat(log.lines()).singleElement().asString().contains("token " + stuck.fencingToken());
-            time.pass(ofSeconds(300));
+            time.pass(ofMinutes(5));
             assertThat(log.lines()).hasSize(1);
             assertThat(call.cancel(true)).as("it was still waiting").isTrue();
         }

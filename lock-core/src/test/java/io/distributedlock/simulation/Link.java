@@ -53,7 +53,7 @@ final class Link {
         if (there == LOST) {
             if (dice.nextBoolean()) {
                 simulation.scheduler.after(dice.nextLong(SLOWEST), () -> {
-                    T unused = request.get();
+                    T _ = request.get();
                 });
             }
             host.park(dice.nextLong(100 * MILLIS));

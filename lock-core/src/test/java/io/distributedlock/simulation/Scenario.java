@@ -70,6 +70,7 @@ record Scenario(
         return Stream.of(all).filter(any -> dice.nextInt(5) < 2).toList();
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static <T> List<T> without(List<T> all, T unwanted) {
         return all.stream().filter(any -> any != unwanted).toList();
     }

@@ -12,6 +12,7 @@ final class JdbcConnections {
     private JdbcConnections() {}
 
     /** Whether two transactions use the same connection; {@code true} if that is unknown. */
+    @SuppressWarnings("ReferenceEquality")
     static boolean areSame(TransactionExecution one, TransactionExecution other) {
         ConnectionHolder connection = of(one);
         ConnectionHolder another = of(other);

@@ -48,7 +48,7 @@ abstract class AbstractFallbackTests {
                     .exceptionallyCompose(failure -> fallback.get())
                     .copy();
             // Callbacks run in reverse order, so this one runs after the call has reacted.
-            var unused = own.whenComplete((value, failure) -> {
+            var _ = own.whenComplete((value, failure) -> {
                 if (own.isCancelled()) {
                     isCancelled.complete(null);
                 }

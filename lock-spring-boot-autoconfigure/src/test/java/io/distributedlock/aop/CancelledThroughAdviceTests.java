@@ -132,7 +132,7 @@ class CancelledThroughAdviceTests {
     void retryInsideTheLockDoesNotStartAnInterruptedMethodAgain() {
         AtomicInteger starts = new AtomicInteger();
         Locking.application(Retries.class, Prices.class).run(context -> {
-            var unused = context.getBean(Prices.class).update(() -> {
+            var _ = context.getBean(Prices.class).update(() -> {
                 starts.incrementAndGet();
                 return work;
             });
@@ -230,7 +230,7 @@ class CancelledThroughAdviceTests {
     void outerAdviceCancelsConcurrentAttempts() {
         List<CompletableFuture<String>> both = List.of(work, new CompletableFuture<>());
         Locking.application(FanOut.class, Together.class, Stages.class).run(context -> {
-            var unused = context.getBean(Stages.class).loadOne(0, both);
+            var _ = context.getBean(Stages.class).loadOne(0, both);
             await().until(() -> both.stream().allMatch(each -> each.getNumberOfDependents() > 0));
 
             context.getBean(FanOut.class).attempts.forEach(attempt -> attempt.cancel(true));
@@ -254,7 +254,7 @@ class CancelledThroughAdviceTests {
     void lossInterruptsAFallbackThatIsAlreadyRunning() {
         Locking.application(Replaces.class, Prices.class).run(context -> {
             CompletableFuture<String> fallback = context.getBean(Replaces.class).fallback;
-            var unused = context.getBean(Prices.class).update(() -> work);
+            var _ = context.getBean(Prices.class).update(() -> work);
             await().until(() -> fallback.getNumberOfDependents() > 0);
 
             Locking.lose("prices", context.getBean(LockManager.class));

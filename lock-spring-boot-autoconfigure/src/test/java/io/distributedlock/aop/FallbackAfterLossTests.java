@@ -194,7 +194,7 @@ class FallbackAfterLossTests extends AbstractFallbackTests {
         inApplication(() -> {
             CompletableFuture<String> call = stock.reserve(() -> work);
             awaitReturnOfTheMethod(call);
-            var unused = call.exceptionally(failure -> stock.reserveLater(this::write));
+            var _ = call.exceptionally(failure -> stock.reserveLater(this::write));
 
             Locking.lose("orders", locks);
 

@@ -135,7 +135,7 @@ class LateCommitTests {
                 jdbc.update("insert into orders values (1)");
                 lease.complete(outerLease());
                 mayCommit.join();
-                var unused = Thread.interrupted();
+                var _ = Thread.interrupted();
             });
             commit.complete("placed");
         } catch (RuntimeException refused) {
@@ -250,7 +250,7 @@ class LateCommitTests {
     @Test
     void transactionCommitsIfItsCallIgnoresTheLoss() {
         inApplication(() -> {
-            var unused = orders.ignoring(untilTimeout(() -> audit.blocking(this::write)))
+            var _ = orders.ignoring(untilTimeout(() -> audit.blocking(this::write)))
                     .toFuture();
 
             loseInTheTransaction();
@@ -266,7 +266,7 @@ class LateCommitTests {
     void transactionCommitsIfItsCallSucceedsDespiteTheLoss() {
         inApplication(() -> {
             orders.place(() -> {
-                var unused = audit.future(this::write);
+                var _ = audit.future(this::write);
                 loseInTheTransaction();
             });
             commitAfterTheRelease();
@@ -299,7 +299,7 @@ class LateCommitTests {
     @ResourceLock(Resources.GLOBAL)
     void rollbackIsLogged(CapturedOutput output) {
         inApplication(() -> {
-            var unused = start(Kind.MONO, () -> audit.blocking(this::write));
+            var _ = start(Kind.MONO, () -> audit.blocking(this::write));
 
             loseInTheTransaction();
             commitAfterTheRelease();

@@ -269,7 +269,7 @@ class RequestScopeTests {
 
         @GetMapping("/localized")
         void localized() {
-            var unused = locked.localize();
+            var _ = locked.localize();
         }
 
         @GetMapping("/background")
@@ -278,7 +278,7 @@ class RequestScopeTests {
             if (name != null) {
                 user.rename(name);
             }
-            var unused = locked.read();
+            var _ = locked.read();
         }
     }
 

@@ -235,7 +235,7 @@ class RetryPostProcessorTests {
     /** The work continues after its caller has timed out. */
     @Test
     void timeLimitDoesNotReleaseTheLock() {
-        run((unused, beans) -> {
+        run((_, beans) -> {
             SlowMails mails = beans.getBean(SlowMails.class);
             LockManager locks = beans.getBean(LockManager.class);
             assertThatThrownBy(() -> mails.send().join()).hasCauseInstanceOf(TimeoutException.class);

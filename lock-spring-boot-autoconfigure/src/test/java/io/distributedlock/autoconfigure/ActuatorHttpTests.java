@@ -135,7 +135,7 @@ class ActuatorHttpTests {
 
     @Test
     void endpointRepliesBadRequestToAnInvalidLockName() throws Exception {
-        for (int length : new int[] {513, 10_000}) {
+        for (int length : new int[] {513, 7_000}) { // Tomcat itself refuses a request of more than 8 KB
             assertThat(send("GET", "/actuator/locks/" + "a".repeat(length)).statusCode())
                     .isEqualTo(400);
         }

@@ -1,6 +1,7 @@
 package io.distributedlock.sample;
 
 import java.util.List;
+import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -18,7 +19,9 @@ class Orders {
     }
 
     List<Order> all() {
-        return database.sql(SELECT + " order by o.id").query(Order.class).list();
+        return database.sql(SELECT + " order by o.id")
+                .query(new SimplePropertyRowMapper<>(Order.class))
+                .list();
     }
 
     Order get(long id) {

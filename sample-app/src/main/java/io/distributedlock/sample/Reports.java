@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Service;
@@ -48,6 +49,8 @@ public class Reports {
     }
 
     List<Report> all() {
-        return database.sql(SELECT + " order by id desc").query(Report.class).list();
+        return database.sql(SELECT + " order by id desc")
+                .query(new SimplePropertyRowMapper<>(Report.class))
+                .list();
     }
 }

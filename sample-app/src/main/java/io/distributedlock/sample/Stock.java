@@ -4,6 +4,7 @@ import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.Guarantee;
 import java.util.List;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
@@ -44,7 +45,9 @@ public class Stock {
     }
 
     List<Item> all() {
-        return database.sql(SELECT + " order by s.sku").query(Item.class).list();
+        return database.sql(SELECT + " order by s.sku")
+                .query(new SimplePropertyRowMapper<>(Item.class))
+                .list();
     }
 
     Item get(String sku) {

@@ -17,6 +17,7 @@ final class EtcdFailure extends IOException {
         super(message, cause);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     static EtcdFailure of(Throwable failure, String address) {
         Throwable cause = Causes.unwrap(failure);
         Throwable root = Causes.root(cause);

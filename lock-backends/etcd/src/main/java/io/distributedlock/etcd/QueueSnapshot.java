@@ -45,7 +45,7 @@ record QueueSnapshot(List<ClaimKey> claims, long revision, boolean isPartial) {
     /** Whether the snapshot shows if this key holds the lock. A partial snapshot shows that only for its last claim. */
     boolean shows(String key) {
         return isPartial
-                ? !claims.isEmpty() && claims.get(claims.size() - 1).key().equals(key)
+                ? !claims.isEmpty() && claims.getLast().key().equals(key)
                 : find(key).isPresent();
     }
 

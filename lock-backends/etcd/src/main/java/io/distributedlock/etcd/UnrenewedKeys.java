@@ -34,7 +34,7 @@ final class UnrenewedKeys {
         }
         List<Long> former = ids.subList(0, ids.size() - 1);
         for (long id : former) {
-            var unused = connection.sendHedged(client -> client.getLeaseClient().keepAliveOnce(id));
+            var _ = connection.sendHedged(client -> client.getLeaseClient().keepAliveOnce(id));
         }
         if (pass.isDone()) {
             pass = mover.moveAll(own.unrenewedFromBefore(ids.get(former.size())))

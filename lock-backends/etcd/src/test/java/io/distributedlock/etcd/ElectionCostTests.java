@@ -70,7 +70,7 @@ class ElectionCostTests {
     void grantOfALeaseIsRepeated() {
         dropped.drop("LeaseGrant");
         try (LockBackend backend = backend(false)) {
-            var unused = backend.acquire(claim("order"));
+            var _ = backend.acquire(claim("order"));
 
             progress().until(() -> dropped.count() >= 3);
         }
@@ -81,7 +81,7 @@ class ElectionCostTests {
         dropped.drop("Authenticate");
         EtcdConnection connection = EtcdConnection.with(client(true), timer);
         try {
-            var unused = read(connection);
+            var _ = read(connection);
 
             progress().until(() -> dropped.count() > 0);
             await().during(Duration.ofMillis(1500)) // the last repeat would be due after one second
@@ -101,7 +101,7 @@ class ElectionCostTests {
             }
             dropped.drop("Range");
 
-            var unused = read(connection);
+            var _ = read(connection);
 
             progress().until(() -> dropped.count() == 3);
         } finally {

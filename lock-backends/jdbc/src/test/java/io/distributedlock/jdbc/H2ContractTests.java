@@ -15,7 +15,7 @@ class H2ContractTests extends LockBackendContract {
     @Override
     protected BackendFixture newFixture() {
         return new JdbcFixture(DATABASE) {
-            /** Waiting claims poll at intervals of 50 ms or more, so fewer turns cause as much contention. */
+            // Waiting claims poll at intervals of 50 ms or more, so fewer turns cause as much contention.
             @Override
             public int criticalSections() {
                 return 150;

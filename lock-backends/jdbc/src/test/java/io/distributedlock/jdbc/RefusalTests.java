@@ -217,7 +217,7 @@ class RefusalTests {
                     }
                 }
             }
-            statementBasedLoggingIsNamed();
+            assertStatementBasedLoggingIsNamed();
 
             database().execute("set global binlog_format = 'MIXED'");
 
@@ -228,6 +228,10 @@ class RefusalTests {
 
         @Test
         void statementBasedLoggingIsNamed() throws Exception {
+            assertStatementBasedLoggingIsNamed();
+        }
+
+        private void assertStatementBasedLoggingIsNamed() throws Exception {
             database().execute("set global binlog_format = 'STATEMENT'");
             try (Client client = Client.of(database())) {
                 assertThatThrownBy(client::check)

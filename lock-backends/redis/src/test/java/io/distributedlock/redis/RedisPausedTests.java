@@ -109,7 +109,7 @@ class RedisPausedTests extends AbstractRedisTests {
         try {
             server.pause();
             try {
-                var unused = usual.acquire(claim("b", LONG, Duration.ZERO));
+                var _ = usual.acquire(claim("b", LONG, Duration.ZERO));
                 pass(Duration.ofMillis(1_200));
             } finally {
                 server.resume();

@@ -60,7 +60,7 @@ class RedisSilenceTests extends ClosingTests {
     static final RedisClusterExtension CLUSTER = new RedisClusterExtension(1);
 
     /** A request that the engine retries. */
-    private interface Request extends BiFunction<LockBackend, LockGrant, CompletableFuture<Boolean>> {}
+    interface Request extends BiFunction<LockBackend, LockGrant, CompletableFuture<Boolean>> {}
 
     /** The proxy for each server port. */
     private final Map<Integer, TcpProxy> proxies = new ConcurrentHashMap<>();
@@ -167,7 +167,7 @@ class RedisSilenceTests extends ClosingTests {
         // The server still counts the silent subscriber. The claims are too rare to be waiting when a ping is due.
         await().pollInterval(Duration.ofSeconds(2)).atMost(LONG).until(() -> {
             var brief = claim("a", LONG, Duration.ofMillis(200));
-            var unused = backend.acquire(brief);
+            var _ = backend.acquire(brief);
             backend.inspect("a").join();
             backend.release(brief, Duration.ZERO).join();
             return redis.commands().pubsubNumsub(channel).get(channel) > 1;

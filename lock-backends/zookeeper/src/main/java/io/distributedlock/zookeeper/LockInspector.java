@@ -94,7 +94,7 @@ final class LockInspector {
                 return CompletableFuture.completedFuture(Optional.empty());
             }
             // The last holder was created last, so it has the greatest token.
-            return requests.stat(holders.get(holders.size() - 1).path()).thenCompose(reply -> {
+            return requests.stat(holders.getLast().path()).thenCompose(reply -> {
                 Stat stat = reply.stat();
                 // The deletes may find nothing: a client that retries may have deleted the nodes already.
                 return stat == null

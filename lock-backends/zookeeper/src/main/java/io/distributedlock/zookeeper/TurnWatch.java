@@ -44,6 +44,7 @@ final class TurnWatch {
      * Starts watching, and completes with whether the predecessor still exists. Only then will there be a notification,
      * and only one.
      */
+    @SuppressWarnings("ReferenceEquality")
     CompletableFuture<Boolean> start(List<String> before, ClaimNode mine) {
         startedNanos = System.nanoTime();
         notification = null;
@@ -59,11 +60,11 @@ final class TurnWatch {
             cancel = () -> session.sharedWaiters().remove(lock, mine.path());
             return CompletableFuture.completedFuture(true);
         }
-        NodeWatch watch = new NodeWatch(before.get(before.size() - 1), listener);
+        NodeWatch watch = new NodeWatch(before.getLast(), listener);
         cancel = () -> watch.cancel(session.requests());
         CompletableFuture<?> own = mine.watch();
         return watch.set(session.requests())
-                .thenCombine(own, (reply, unused) -> !reply.isNoNode())
+                .thenCombine(own, (reply, _) -> !reply.isNoNode())
                 .whenComplete((isThere, failure) -> {
                     if (failure != null) {
                         end();

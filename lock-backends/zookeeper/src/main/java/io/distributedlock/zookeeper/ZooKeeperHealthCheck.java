@@ -53,7 +53,7 @@ final class ZooKeeperHealthCheck {
         Alarm alarm = alarms.set(timeout().toNanos(), () -> status.completeExceptionally(connection.silence()));
         CompletableFuture<Duration> roundTrip =
                 requests.sync("/").thenApply(reply -> Duration.ofNanos(System.nanoTime() - reply.sentNanos()));
-        var unused = LockTrial.run(backend, claim)
+        var _ = LockTrial.run(backend, claim)
                 .thenCombine(roundTrip, (taken, time) -> time)
                 .whenComplete((time, failure) -> {
                     alarm.cancel();

@@ -48,7 +48,7 @@ class ZooKeeperLeaderTests {
             await().pollInterval(SESSION.dividedBy(20))
                     .atMost(Duration.ofSeconds(30))
                     .until(() -> {
-                        var unused = one.renew(List.of(held)).thenAccept(renewals -> prolong(end, renewals.get(0)));
+                        var _ = one.renew(List.of(held)).thenAccept(renewals -> prolong(end, renewals.get(0)));
                         return next.isDone();
                     });
             assertThat(end.get() - System.nanoTime()).isNegative();

@@ -28,13 +28,13 @@ class ZooKeeperLockBackendContractTests extends LockBackendContract {
     protected BackendFixture newFixture() throws Exception {
         return new ZooKeeperFixture(server) {
 
-            /** More names than the cache of idle lock nodes holds. */
+            // More names than the cache of idle lock nodes holds.
             @Override
             public int manyNames() {
                 return 2_000;
             }
 
-            /** Three clauses run this many critical sections, each with several disk writes. */
+            // Three clauses run this many critical sections, each with several disk writes.
             @Override
             public int criticalSections() {
                 return 1_000;

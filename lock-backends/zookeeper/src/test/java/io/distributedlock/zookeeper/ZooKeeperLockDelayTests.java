@@ -164,7 +164,7 @@ class ZooKeeperLockDelayTests {
         grant(two, holder);
         LockClaim withdrawn = delayed("a").withWaitTime(TIMEOUT);
         CompletableFuture<Optional<LockGrant>> waited = one.acquire(withdrawn);
-        var unused = one.acquire(delayed("a").withWaitTime(TIMEOUT));
+        var _ = one.acquire(delayed("a").withWaitTime(TIMEOUT));
         await().until(() -> get(two.inspect("a")).waiters().size() == 2);
         assertThat(get(one.release(withdrawn, DELAY))).isFalse();
         assertThat(get(waited)).isEmpty();

@@ -30,7 +30,7 @@ class ZooKeeperLockManagerContractTests extends LockManagerContract {
     protected BackendFixture newFixture() throws Exception {
         return new ZooKeeperFixture(server) {
 
-            /** These names are locked sequentially, each with several disk writes. */
+            // These names are locked sequentially, each with several disk writes.
             @Override
             public int manyNames() {
                 return 500;

@@ -110,7 +110,7 @@ class ZooKeeperStaleStateTests {
         LockClaim repeated = grant(one, waitingClaim(LOCK)).claim();
         get(two.forceRelease(LOCK));
         LockClaim holder = grant(two, claim(LOCK)).claim();
-        var unused = one.acquire(repeated);
+        var _ = one.acquire(repeated);
         CompletableFuture<Optional<LockGrant>> next = waitAsSecond();
 
         boolean hadTheLock = release(one, repeated);

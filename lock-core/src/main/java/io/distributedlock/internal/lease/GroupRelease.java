@@ -46,6 +46,7 @@ public final class GroupRelease {
         return lease instanceof TwoSteps steps ? steps.startRelease() : lease::release;
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType") // callers only read it
     private static <T> List<T> sendInReverse(List<? extends Lease> leases, Function<Lease, T> release) {
         if (leases.size() == 1) {
             return List.of(release.apply(leases.get(0))); // does not queue with the requests of large calls

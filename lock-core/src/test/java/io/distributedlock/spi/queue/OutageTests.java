@@ -50,7 +50,7 @@ class OutageTests {
 
     private static void releaseMany(Store store) {
         for (int i = 0; i < LIMIT + 10; i++) {
-            var unused = store.release(claim(i), Duration.ZERO);
+            var _ = store.release(claim(i), Duration.ZERO);
         }
     }
 
@@ -132,7 +132,7 @@ class OutageTests {
         Queue<Runnable> backlog = new ArrayDeque<>();
         Store store = new Store(backlog::add);
         for (int i = 0; i <= LIMIT; i++) {
-            var unused = store.acquire(claim(i));
+            var _ = store.acquire(claim(i));
         }
         time.advance(ofSeconds(4));
 

@@ -71,7 +71,7 @@ final class SlowStore extends TestTimer implements Environment {
     }
 
     void after(Duration time, Runnable task) {
-        var unused = schedule(task, time.toNanos(), TimeUnit.NANOSECONDS);
+        var _ = schedule(task, time.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     @Override

@@ -62,7 +62,7 @@ final class LockCandidates {
             }
             // A class whose methods use missing types can be a bean, but Spring can never proxy it.
             log.debug("Could not scan {} for lock annotations", userClass, e);
-            return Set.of();
+            candidates.clear();
         }
         return candidates;
     }

@@ -25,6 +25,7 @@ public final class ProxyRules {
     }
 
     /** Compares runtime packages: the same name in two class loaders means two packages. */
+    @SuppressWarnings("ReferenceEquality")
     private static boolean haveSamePackage(Class<?> one, Class<?> other) {
         return one.getPackageName().equals(other.getPackageName()) && one.getClassLoader() == other.getClassLoader();
     }

@@ -115,6 +115,8 @@ final class PeriodEnds {
     }
 
     void close() {
-        planned.values().forEach(firing -> firing.set(null));
+        for (AtomicReference<@Nullable Runnable> firing : planned.values()) {
+            firing.set(null);
+        }
     }
 }

@@ -113,6 +113,10 @@ class FencedServiceTests {
 
     @Test
     void requestCarriesTheTokenOfTheCaller() {
+        postUnderLock();
+    }
+
+    private void postUnderLock() {
         try (Lease lease = locks.acquire(LockRequest.of("order:42"))) {
             String reply = client.post().uri("/ledger").retrieve().body(String.class);
             assertThat(reply).isEqualTo("order:42 " + lease.fencingToken());
@@ -132,7 +136,7 @@ class FencedServiceTests {
         Lease late = locks.acquire(LockRequest.of("order:42"));
         String header = FencingTokenHeader.format(FencingToken.of(late, 0));
         late.close();
-        requestCarriesTheTokenOfTheCaller();
+        postUnderLock();
 
         ResponseEntity<ProblemDetail> reply = problem(header);
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Execution(ExecutionMode.CONCURRENT)
 class PlainJobOutageTests extends JobFixture {
 
-    private static final Exception UNREACHABLE = new SocketException("Connection refused");
+    private final Exception unreachable = new SocketException("Connection refused");
 
     private volatile @Nullable Exception ofLocks;
     private volatile @Nullable Exception ofReads;
@@ -77,7 +77,7 @@ class PlainJobOutageTests extends JobFixture {
                 if (losesLockInNextRead.getAndSet(false)) {
                     first.engine.forceRelease(JOB);
                     await().until(() -> first.engine.held().isEmpty());
-                    return CompletableFuture.failedFuture(UNREACHABLE);
+                    return CompletableFuture.failedFuture(unreachable);
                 }
                 return unless(ofReads, () -> client.note(note, reader));
             }
@@ -107,7 +107,7 @@ class PlainJobOutageTests extends JobFixture {
     void outageIsFollowedByOneRunForTheLatestDueTime() {
         List<Instant> dueTimes = new CopyOnWriteArrayList<>();
         Work work = () -> dueTimes.add(DueTime.current().orElseThrow());
-        ofLocks = UNREACHABLE;
+        ofLocks = unreachable;
         first.runAt(DUE, work);
         first.runAt(DUE.plusSeconds(60), work);
         first.now = DUE.plusSeconds(130); // its scheduler was busy at the latest due time
@@ -121,7 +121,7 @@ class PlainJobOutageTests extends JobFixture {
 
     @Test
     void runThatAnotherInstanceHasDoneMeanwhileIsNotRepeated() {
-        ofReads = UNREACHABLE;
+        ofReads = unreachable;
         one.runAt(DUE);
         first.runAt(DUE.plusSeconds(40));
         ofReads = null;

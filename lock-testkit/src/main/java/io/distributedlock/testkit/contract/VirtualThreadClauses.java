@@ -6,7 +6,6 @@ import io.distributedlock.Lease;
 import io.distributedlock.LeaseGroup;
 import io.distributedlock.LockCall;
 import io.distributedlock.LockRequest;
-import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,8 +16,6 @@ import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 
 abstract class VirtualThreadClauses extends ManagerClauses {
@@ -32,7 +29,6 @@ abstract class VirtualThreadClauses extends ManagerClauses {
     }
 
     @Test
-    @EnabledForJreRange(min = JRE.JAVA_21, disabledReason = "Virtual threads need Java 21 or later")
     @DisplayName("is never pinned to its carrier while waiting or releasing")
     void isNeverPinned(@TempDir Path directory) throws Exception {
         lockOnVirtualThreads(); // warm-up: class initialization would pin the thread
@@ -54,13 +50,12 @@ abstract class VirtualThreadClauses extends ManagerClauses {
     }
 
     private void lockOnVirtualThreads() throws Exception {
-        Method start = Thread.class.getMethod("startVirtualThread", Runnable.class); // not in Java 17
         List<CompletableFuture<Void>> ends = new ArrayList<>();
         for (int i = 0; i < THREADS; i++) {
             LockRequest own = LockRequest.of(name + "-" + i);
             CompletableFuture<Void> end = new CompletableFuture<>();
             ends.add(end);
-            start.invoke(null, (Runnable) () -> {
+            Thread.startVirtualThread(() -> {
                 try {
                     work(own);
                     end.complete(null);

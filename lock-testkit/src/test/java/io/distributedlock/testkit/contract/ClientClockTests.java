@@ -100,6 +100,7 @@ class ClientClockTests {
         }
     }
 
+    @SuppressWarnings("JUnitMethodInvoked") // the clause is what is tested
     private static void runClause(boolean usesClientClock) throws Exception {
         try (Fixture fixture = new Fixture(usesClientClock)) {
             Scene scene = new Scene(fixture);

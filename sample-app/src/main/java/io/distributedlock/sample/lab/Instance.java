@@ -73,22 +73,22 @@ final class Instance {
         if (target == null || !isUp()) {
             return () -> {};
         }
-        switch (action) {
+        return switch (action) {
             case STALL -> {
                 target.pause();
                 become(State.STALLED);
-                return () -> recover(target, target::resume);
+                yield () -> recover(target, target::resume);
             }
             case CUT -> {
                 target.send(List.of("cut", "true"));
                 become(State.CUT);
-                return () -> recover(target, () -> target.send(List.of("cut", "false")));
+                yield () -> recover(target, () -> target.send(List.of("cut", "false")));
             }
             default -> {
                 target.kill(); // detected like any other crash
-                return () -> {};
+                yield () -> {};
             }
-        }
+        };
     }
 
     private void recover(InstanceProcess target, Runnable recovery) {

@@ -80,7 +80,7 @@ final class Day implements ObservationHandler<ScheduledTaskObservationContext> {
         ended.clear();
         step(how, () -> {
             for (Runnable task : tasks) {
-                Throwable unused = catchThrowable(task::run); // the job's trace has it
+                Throwable _ = catchThrowable(task::run); // the job's trace has it
             }
             Trace.eventually(() -> ended.size() == application.jobs.size());
             application.jobs.values().forEach(work -> work.trace.add("hasEnded", ended.contains(work)));

@@ -33,7 +33,7 @@ record Combination(Way way, Phase phase, Ending ending, Caller caller) {
     }
 
     private boolean exists() {
-        if (!caller.exists() || (phase == Phase.WAITING && (way == Way.JOB || way.isLeader()))) {
+        if (phase == Phase.WAITING && (way == Way.JOB || way.isLeader())) {
             return false; // these do not wait in a call of the application
         }
         if (way == Way.LEADER_EVENTS) {

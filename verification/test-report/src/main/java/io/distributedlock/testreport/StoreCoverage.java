@@ -51,7 +51,7 @@ enum StoreCoverage {
         lines.add(
                 "To test the rest, put redis-server, etcd, mongod, postgres, pgbouncer, pgpool, mysqld and mariadbd on the PATH:");
         lines.add("  ./mvnw verify \"-Dgroups=faults,stores,topologies,timing\"");
-        return lines;
+        return List.copyOf(lines);
     }
 
     private Stream<String> row(List<Entry> journal) {

@@ -84,7 +84,7 @@ final class FullSemaphore implements Measurement {
         long start = System.nanoTime();
         for (int i = 0; i < size; i++) {
             LockSupport.parkNanos(start + ARRIVAL.toNanos() * i / size - System.nanoTime());
-            var unused = engines.get(i % engines.size())
+            var _ = engines.get(i % engines.size())
                     .acquireAsync(request)
                     .thenAccept(lease -> outcomes.add(GRANTED))
                     .whenComplete((nothing, failure) -> {

@@ -68,7 +68,7 @@ public final class Growth implements Scenario {
             try (ChildJvm jvm = ChildJvm.start(JVM, GrowthMain.class, arguments.toArray(String[]::new))) {
                 while (!left.isEmpty()) {
                     table.add(store, Line.decode(jvm.awaitLine(Line::isEncoded, timeout)));
-                    left.remove(0);
+                    left.removeFirst();
                 }
             }
         } catch (Exception | AssertionError e) { // ChildJvm reports a timeout as an AssertionError

@@ -62,7 +62,7 @@ final class NamesUsedOnce implements Measurement {
         long end = System.nanoTime() + nanosLeft;
         do {
             calls.acquire();
-            var unused = engines.get(used % INSTANCES)
+            var _ = engines.get(used % INSTANCES)
                     .acquireAsync(
                             LockRequest.of("order:" + (FIRST_NUMBER + used)).waitTime(WAIT))
                     .thenCompose(Lease::releaseAsync)

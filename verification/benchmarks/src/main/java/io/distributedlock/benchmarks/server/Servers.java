@@ -73,45 +73,45 @@ public final class Servers implements AutoCloseable {
     }
 
     private String start(Store store) throws Exception {
-        switch (store) {
+        return switch (store) {
             case REDIS -> {
                 RedisServerExtension redis = RedisServerExtension.own();
                 running.push(redis);
                 redis.open();
                 versions.add(redis.flavour());
-                return redis.uri().substring("redis://".length());
+                yield redis.uri().substring("redis://".length());
             }
             case ETCD -> {
                 EtcdServerExtension etcd = EtcdServerExtension.cluster(1);
                 running.push(etcd);
                 etcd.open();
                 versions.add(etcd.flavour());
-                return etcd.urls().get(0).substring("http://".length());
+                yield etcd.urls().get(0).substring("http://".length());
             }
             case POSTGRESQL -> {
                 PostgresServer postgres = PostgresServer.start();
                 running.push(postgres);
                 versions.add("PostgreSQL " + postgres.version());
-                return postgres.address();
+                yield postgres.address();
             }
             case MARIADB -> {
-                return startDatabase(MariaDbServerExtension.own(), MySql.MARIADB);
+                yield startDatabase(MariaDbServerExtension.own(), MySql.MARIADB);
             }
             case MYSQL -> {
-                return startDatabase(MySqlServerExtension.own(), MySql.MYSQL);
+                yield startDatabase(MySqlServerExtension.own(), MySql.MYSQL);
             }
             case MONGODB -> {
                 MongoDbServerExtension mongoDb = MongoDbServerExtension.replicaSet(1);
                 running.push(mongoDb);
                 mongoDb.open();
                 versions.add(mongoDb.flavour());
-                return mongoDb.addresses().get(0);
+                yield mongoDb.addresses().get(0);
             }
             default -> {
                 versions.add("ZooKeeper " + Version.getVersion());
-                return startJvm(ZooKeeperMain.class);
+                yield startJvm(ZooKeeperMain.class);
             }
-        }
+        };
     }
 
     private String startDatabase(DatabaseServerExtension server, MySql database) throws IOException {

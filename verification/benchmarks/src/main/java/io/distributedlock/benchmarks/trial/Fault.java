@@ -68,7 +68,7 @@ enum Fault {
             site.first().request("leave 20");
         }
 
-        /** Not PostgreSQL: its clients' pools validate a connection before use, so that reply would be lost instead. */
+        // Not PostgreSQL: its clients' pools validate a connection before use, so that reply would be lost instead.
         @Override
         boolean appliesTo(Store store) {
             return store != Store.POSTGRESQL;

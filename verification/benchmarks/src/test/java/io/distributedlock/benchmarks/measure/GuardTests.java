@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDirDeletionStrategy;
 
 class GuardTests {
 
-    /** Windows cannot delete a file that is mapped, and Java 17 cannot unmap it. */
+    /** Windows cannot delete a file that is mapped, and a mapped buffer cannot be closed. */
     @TempDir(deletionStrategy = TempDirDeletionStrategy.IgnoreFailures.class)
     Path directory;
 

@@ -19,7 +19,7 @@ class CountTests {
     private static final long SECOND = 1_000_000_000L;
     private static final long FAULT_AT = 100 * SECOND;
 
-    /** Windows cannot delete a file that is mapped, and Java 17 cannot unmap it. */
+    /** Windows cannot delete a file that is mapped, and a mapped buffer cannot be closed. */
     @TempDir(deletionStrategy = TempDirDeletionStrategy.IgnoreFailures.class)
     Path directory;
 

@@ -116,7 +116,7 @@ final class Instance implements AutoCloseable {
     /** Delays the last of several network paths, so that requests and replies on the others overtake it. */
     void skewNetwork() {
         if (network.size() > 1) {
-            TcpProxy distant = network.get(network.size() - 1);
+            TcpProxy distant = network.getLast();
             distant.delayRequests(DISTANCE);
             distant.delayReplies(DISTANCE);
         }

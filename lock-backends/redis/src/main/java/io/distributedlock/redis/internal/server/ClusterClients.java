@@ -61,6 +61,7 @@ public final class ClusterClients implements AutoCloseable {
                         + present.getClass().getSimpleName());
     }
 
+    @SuppressWarnings("ReferenceEquality")
     RedisClient forServers() {
         RedisClient replaced = null;
         RedisClient current;

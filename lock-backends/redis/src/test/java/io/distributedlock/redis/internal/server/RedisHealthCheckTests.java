@@ -199,7 +199,7 @@ class RedisHealthCheckTests extends AbstractRedisTests {
                     RedisURI.builder(uri).withPort(network.port()).build();
             try (RedisLockBackend dead =
                     RedisLockBackend.builder(behindProxy).namespace("locks").build()) {
-                var unused = dead.acquire(claim("a", lease, lease));
+                var _ = dead.acquire(claim("a", lease, lease));
                 awaitWaiters(one, 1);
                 network.goDown();
             }
