@@ -34,6 +34,13 @@ class ListenerWaitTests extends EngineFixture {
         });
     }
 
+    /** The lease does not belong to the test's thread, whose calls would otherwise be nested in it. */
+    private Lease heldElsewhere() {
+        CompletableFuture<Lease> lease = other.acquireAsync(order);
+        time.pass(Duration.ZERO);
+        return lease.join();
+    }
+
     private void failsAfter(Duration wait, CompletableFuture<?> call) {
         time.pass(wait.minusMillis(100));
         assertThat(call).isNotDone();
@@ -43,7 +50,7 @@ class ListenerWaitTests extends EngineFixture {
 
     @Test
     void waitsUntilItGetsTheLock() {
-        Lease holder = other.acquire(order);
+        Lease holder = heldElsewhere();
         CompletableFuture<Lease> call = engine.acquireAsync(order);
         time.pass(ofHours(1));
         assertThat(call).isNotDone();
@@ -55,7 +62,7 @@ class ListenerWaitTests extends EngineFixture {
 
     @Test
     void groupWaitsTooAndAsksOnce() {
-        Lease holder = other.acquire(order);
+        Lease holder = heldElsewhere();
         CompletableFuture<LeaseGroup> call =
                 engine.startCall(List.of(LockRequest.of("a"), order)).granted();
         time.pass(ofSeconds(100));
@@ -67,7 +74,7 @@ class ListenerWaitTests extends EngineFixture {
 
     @Test
     void explicitWaitTimeAndOtherCallersKeepTheirLimit() {
-        Lease holder = other.acquire(order);
+        Lease holder = heldElsewhere();
         failsAfter(ofSeconds(2), engine.acquireAsync(order.waitTime(ofSeconds(2))));
         assertThat(engine.tryAcquire(order)).isEmpty();
         assertThat(asked).hasValue(0);
@@ -80,7 +87,7 @@ class ListenerWaitTests extends EngineFixture {
     @Test
     void waitInATransactionIsHalfALeaseAndDoublesUntilAGrant() {
         origin = Origin.LISTENER_IN_TRANSACTION;
-        Lease holder = other.acquire(order);
+        Lease holder = heldElsewhere();
         failsAfter(ofMillis(7_500), engine.acquireAsync(order));
         failsAfter(ofSeconds(15), engine.acquireAsync(order));
         failsAfter(
@@ -90,14 +97,24 @@ class ListenerWaitTests extends EngineFixture {
         holder.close();
         engine.acquire(order).close();
 
-        holder = other.acquire(order);
+        holder = heldElsewhere();
         failsAfter(ofMillis(7_500), engine.acquireAsync(order));
         holder.close();
     }
 
     @Test
+    void callThatHoldsALockWaitsForTwoLeasesSoThatAnUndetectedDeadlockEnds() {
+        LockRequest semaphore = order.permits(1);
+        try (var _ = other.acquire(semaphore);
+                var _ = engine.acquire(LockRequest.of("a"))) {
+            failsAfter(ofSeconds(30), engine.startCall(List.of(semaphore)).granted());
+            failsAfter(ofSeconds(60), engine.startCall(List.of(semaphore)).granted());
+        }
+    }
+
+    @Test
     void givesUpFiveSecondsAfterTheApplicationBeginsToClose() {
-        Lease holder = other.acquire(order);
+        Lease holder = heldElsewhere();
         CompletableFuture<Lease> call = engine.acquireAsync(order);
         time.pass(ofSeconds(60));
         wiring.applicationCloses();

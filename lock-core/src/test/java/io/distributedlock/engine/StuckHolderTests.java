@@ -96,7 +96,9 @@ class StuckHolderTests extends EngineFixture {
     void holderThatKeepsAListenerWaitingIsReportedOnce() {
         EngineWiring.of(engine).orElseThrow().recognizeListeners(() -> CallOptions.Origin.LISTENER);
         try (Lease stuck = hold(other)) {
-            CompletableFuture<Lease> call = engine.acquireAsync(stock);
+            // On another thread, since this one has the holder's lease.
+            CompletableFuture<Lease> call = CompletableFuture.supplyAsync(() -> engine.acquireAsync(stock))
+                    .join();
             time.pass(ofSeconds(50));
             assertThat(log.lines()).isEmpty();
 
