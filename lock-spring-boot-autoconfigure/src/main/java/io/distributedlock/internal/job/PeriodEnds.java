@@ -86,7 +86,7 @@ final class PeriodEnds {
             return;
         }
         Instant end =
-                start.plus(job.schedule().interval()).plus(SkipPolicy.isOwn(state, local) ? Duration.ZERO : GRACE);
+                start.plus(job.schedule().interval()).plus(SkipPolicy.isOwn(job, state, local) ? Duration.ZERO : GRACE);
         Duration delay = Duration.between(local.now(), end);
         if (delay.isNegative() || delay.compareTo(job.schedule().interval()) > 0) {
             return; // the run is longer than its period, or the timer comes first

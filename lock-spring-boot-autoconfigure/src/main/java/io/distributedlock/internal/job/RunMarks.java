@@ -32,12 +32,20 @@ final class RunMarks {
                 .formatted(
                         UUID.nameUUIDFromBytes(job.endNote().getBytes(StandardCharsets.UTF_8)),
                         schedule.isCron() ? due.time() : schedule.interval());
-        Duration time = schedule.isCron() ? untilNext.plus(BACKLOG_TIME) : SkipPolicy.mostOfInterval(schedule);
+        Duration time = schedule.isCron() ? untilNext.plus(BACKLOG_TIME) : mostOfPeriod(schedule, due);
         LockRequest mark = LockRequest.of(name)
                 .maxHoldTime(LockRequest.MAX_DURATION)
                 .minHoldTime(Collections.min(List.of(time, LockRequest.MAX_DURATION)));
         Optional<Lease> free = CallOptions.JOB.applyTo(() -> job.engine().tryAcquire(mark));
         free.ifPresent(Lease::release);
         return free.isPresent();
+    }
+
+    /** After a late firing, the timer of a fixed rate fires again in less than a period. */
+    private static Duration mostOfPeriod(JobSchedule schedule, Due due) {
+        Duration untilTimer = due.isByTimer() ? due.untilNext() : null;
+        Duration late = untilTimer == null ? Duration.ZERO : schedule.interval().minus(untilTimer);
+        Duration time = SkipPolicy.mostOfInterval(schedule).minus(late);
+        return time.isNegative() ? Duration.ZERO : time;
     }
 }

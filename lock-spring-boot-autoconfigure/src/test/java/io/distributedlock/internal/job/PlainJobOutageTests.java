@@ -12,6 +12,7 @@ import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
 import io.distributedlock.spi.support.ForwardingLockBackend;
 import java.net.SocketException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -154,6 +155,23 @@ class PlainJobOutageTests extends JobFixture {
         first.runAt(DUE.plusSeconds(95));
 
         assertThat(runs).containsExactly("first", "second");
+    }
+
+    @Test
+    void markOfALateFiringEndsBeforeTheNextOne() throws Throwable {
+        ofWrites = new UnsupportedOperationException();
+        ofReads = ofWrites;
+        schedule = "afterAMinute";
+        lock = lock.minHoldTime(Duration.ofSeconds(30));
+        PlainRunner task = first.task(() -> {});
+
+        first.jobs.run(task.job(), task, new Due(DUE, true, Duration.ofSeconds(5), null), task.body());
+        first.engine.forceRelease(JOB); // as if its minHoldTime had passed
+        first.jobs.run(task.job(), task, new Due(DUE.plusSeconds(5), true, Duration.ofMinutes(1), null), task.body());
+        first.engine.forceRelease(JOB);
+        second.runAt(DUE.plusSeconds(40));
+
+        assertThat(runs).containsExactly("first", "first");
     }
 
     @Test

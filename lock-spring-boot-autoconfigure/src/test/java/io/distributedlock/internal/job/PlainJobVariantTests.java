@@ -1,0 +1,174 @@
+package io.distributedlock.internal.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.distributedlock.LockManager;
+import io.distributedlock.LockRequest;
+import io.distributedlock.Locking;
+import io.distributedlock.annotation.DistributedLock;
+import io.distributedlock.annotation.OnContention;
+import io.distributedlock.annotation.ScheduledLock;
+import io.distributedlock.engine.LockEngine;
+import java.time.Duration;
+import java.util.List;
+import org.aspectj.lang.ProceedingJoinPoint;
+import org.aspectj.lang.annotation.Around;
+import org.aspectj.lang.annotation.Aspect;
+import org.junit.jupiter.api.Test;
+import org.slf4j.MDC;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.annotation.Order;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.config.ScheduledTask;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
+
+/** Jobs without takeOver that have several locks, several schedules, or a lock that they share. */
+class PlainJobVariantTests extends TwoInstancesFixture {
+
+    private static JobTask taskOf(ApplicationContext application) {
+        return application
+                .getBean(JobProcessor.class)
+                .jobs()
+                .findFirst()
+                .orElseThrow()
+                .task();
+    }
+
+    @Aspect
+    @Order(1)
+    static class ForEachTenant {
+        @Around("@annotation(io.distributedlock.annotation.ScheduledLock)")
+        public void around(ProceedingJoinPoint call) throws Throwable {
+            for (String tenant : List.of("a", "b", "c")) {
+                try (var _ = MDC.putCloseable("tenant", tenant)) {
+                    call.proceed();
+                }
+            }
+        }
+    }
+
+    static class Tenant {
+        public String id() {
+            return MDC.get("tenant");
+        }
+    }
+
+    static class Billing extends Recording {
+        @Scheduled(cron = "0 0 2 * * *", zone = "UTC")
+        @ScheduledLock("bill:#{@tenant.id()}")
+        public void run() {
+            seen.all.add(MDC.get("tenant"));
+        }
+    }
+
+    @Test
+    void eachTenantRunsOnceWhenTheirClaimsAreGrantedAfterAnOutage() {
+        application(Billing.class, ForEachTenant.class)
+                .withBean("tenant", Tenant.class)
+                .run(application -> {
+                    scheduler.now = DUE.plusSeconds(10);
+                    LockEngine locks = application.getBean(LockEngine.class);
+                    for (String tenant : List.of("b", "a", "c")) {
+                        List.of("bill:a", "bill:b", "bill:c")
+                                .forEach(locks::forceRelease); // as if the minHoldTime had passed
+                        LockRequest lock = LockRequest.of("bill:" + tenant).waitTime(Duration.ZERO);
+                        taskOf(application).takeOver(Due.at(DUE), lock, locks.startCall(List.of(lock)));
+                    }
+
+                    assertThat(seen.all).containsExactly("a", "b", "c");
+                });
+    }
+
+    @Test
+    void firingThatFindsItsSecondLockTakenLeavesTheRunToAnother() {
+        instance(PlainAnnotationTests.TwoLocks.class)
+                .run(first -> instance(PlainAnnotationTests.TwoLocks.class).run(second -> {
+                    try (var _ = Locking.anotherHolderOf("other", first.getBean(LockManager.class))) {
+                        fireAt(DUE, first);
+                    }
+                    assertThat(seen.all).isEmpty();
+
+                    fireAt(DUE.plusSeconds(5), second);
+
+                    assertThat(seen.all).containsExactly(DUE);
+                    assertThat(Locking.isFree("other", first.getBean(LockManager.class)))
+                            .as("within the minHoldTime")
+                            .isFalse();
+                }));
+    }
+
+    static class WaitingForEachOther {
+        @Scheduled(cron = "0 0 2 * * *")
+        @DistributedLock(name = "stock", waitTime = "1m", onContention = OnContention.SKIP, minHoldTime = "1s")
+        public void count() {}
+
+        @Scheduled(cron = "0 0 2 * * *")
+        @DistributedLock(name = "stock", waitTime = "1m", onContention = OnContention.SKIP, minHoldTime = "1s")
+        public void order() {}
+    }
+
+    @Test
+    void jobsThatWaitForEachOtherMayShareALockAndSchedule() {
+        application(WaitingForEachOther.class)
+                .run(context -> assertThat(context).hasNotFailed());
+    }
+
+    static class Later extends Recording {
+        @Scheduled(fixedRateString = "24h", initialDelayString = "1h")
+        @ScheduledLock("job")
+        public void run() {
+            seen.all.add("run");
+        }
+    }
+
+    @Test
+    void cancelledJobIsNotFiredAtTheEndOfItsPeriod() {
+        Locking.application(Later.class, ScheduledJobTests.Scheduling.class)
+                .withBean(Seen.class, () -> seen)
+                .run(application -> {
+                    JobTask task = taskOf(application);
+                    task.fire(Due.at(task.now()));
+                    assertThat(seen.all).hasSize(1);
+                    application
+                            .getBean(ScheduledTaskHolder.class)
+                            .getScheduledTasks()
+                            .forEach(ScheduledTask::cancel);
+                    ScheduledTask cancelled = application
+                            .getBean(ScheduledTaskHolder.class)
+                            .getScheduledTasks()
+                            .iterator()
+                            .next();
+                    Object lastExecution = cancelled.getTask().getLastExecutionOutcome();
+
+                    task.fire(Due.at(task.now()));
+
+                    assertThat(cancelled.getTask().getLastExecutionOutcome()).isSameAs(lastExecution);
+                });
+    }
+
+    static class TwoPhases extends Recording {
+        @Scheduled(fixedRateString = "24h")
+        @Scheduled(fixedRateString = "24h", initialDelayString = "12h")
+        @ScheduledLock("job")
+        public void run() {
+            seen.all.add("run");
+        }
+    }
+
+    @Test
+    void schedulesThatDifferOnlyInTheirInitialDelayEachHaveARun() {
+        application(TwoPhases.class).run(application -> {
+            for (ScheduledTask scheduled :
+                    application.getBean(ScheduledTaskHolder.class).getScheduledTasks()) {
+                scheduler.now = scheduler.now.plus(Duration.ofHours(12));
+                JobTask task =
+                        JobRegistrar.jobTaskOf(scheduled.getTask()).findFirst().orElseThrow();
+                task.timetable().planAfter(Duration.ZERO);
+                task.run();
+                application.getBean(LockEngine.class).forceRelease("job"); // as if its minHoldTime had passed
+            }
+
+            assertThat(seen.all).hasSize(2);
+        });
+    }
+}
