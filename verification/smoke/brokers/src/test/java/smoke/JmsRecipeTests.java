@@ -64,7 +64,8 @@ class JmsRecipeTests extends RecipeFixture {
 
     @BeforeAll
     void start() throws IOException {
-        start(Application.class, "spring.artemis.mode=embedded");
+        // The audit log of the Artemis server in Spring Boot 3.5 needs a security manager, which Java 25 lacks.
+        start(Application.class, "spring.artemis.mode=embedded", "logging.level.org.apache.activemq.audit=off");
     }
 
     @Override
