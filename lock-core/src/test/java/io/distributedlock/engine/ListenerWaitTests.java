@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.distributedlock.Lease;
 import io.distributedlock.LeaseGroup;
 import io.distributedlock.LockBackendException;
+import io.distributedlock.LockCall;
 import io.distributedlock.LockRequest;
 import io.distributedlock.internal.lease.CallOptions.Origin;
 import io.distributedlock.internal.lease.EngineWiring;
@@ -109,6 +110,21 @@ class ListenerWaitTests extends EngineFixture {
                 var _ = engine.acquire(LockRequest.of("a"))) {
             failsAfter(ofSeconds(30), engine.startCall(List.of(semaphore)).granted());
             failsAfter(ofSeconds(60), engine.startCall(List.of(semaphore)).granted());
+        }
+    }
+
+    @Test
+    void callInAnAsynchronousListenerWaitsWithoutALimit() {
+        Lease holder = heldElsewhere();
+        LockCall listener = engine.startCall(List.of(LockRequest.of("a")));
+        time.pass(Duration.ZERO);
+        try (var _ = listener.granted().join();
+                var _ = listener.enter()) {
+            CompletableFuture<LeaseGroup> call =
+                    engine.startCall(List.of(order)).granted();
+            time.pass(ofHours(1));
+            holder.close();
+            call.join().close();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.distributedlock.internal.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.LockManager;
 import io.distributedlock.LockRequest;
@@ -15,12 +16,15 @@ import org.aspectj.lang.ProceedingJoinPoint;
 import org.aspectj.lang.annotation.Around;
 import org.aspectj.lang.annotation.Aspect;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.MDC;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.annotation.Order;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
+import reactor.core.publisher.Mono;
 
 /** Jobs without takeOver that have several locks, several schedules, or a lock that they share. */
 class PlainJobVariantTests extends TwoInstancesFixture {
@@ -95,6 +99,59 @@ class PlainJobVariantTests extends TwoInstancesFixture {
                             .as("within the minHoldTime")
                             .isFalse();
                 }));
+    }
+
+    static class FrequentBilling extends Recording {
+        @Scheduled(fixedRateString = "1h")
+        @ScheduledLock("bill:#{@tenant.id()}")
+        public void run() {
+            seen.all.add(MDC.get("tenant"));
+        }
+    }
+
+    @Test
+    void eachTenantRunsInTheFiringAfterALateOne() {
+        application(FrequentBilling.class, ForEachTenant.class)
+                .withBean("tenant", Tenant.class)
+                .run(application -> {
+                    for (int minute : new int[] {20, 60}) {
+                        List.of("bill:a", "bill:b", "bill:c")
+                                .forEach(application.getBean(LockEngine.class)::forceRelease);
+                        taskOf(application).timetable().planAfter(Duration.ZERO);
+                        fireAt(DUE.plus(Duration.ofMinutes(minute)), application);
+                    }
+
+                    assertThat(seen.all).containsExactly("a", "b", "c", "a", "b", "c");
+                });
+    }
+
+    static class WithFallback extends Recording {
+        @Scheduled(cron = "0 0 2 * * *", zone = "UTC")
+        @DistributedLock(
+                name = {"job", "other"},
+                waitTime = "0",
+                minHoldTime = "1s",
+                onContention = OnContention.FALLBACK,
+                fallback = "instead")
+        public Mono<Void> run() {
+            return Mono.empty();
+        }
+
+        public Mono<Void> instead() {
+            return Mono.fromRunnable(() -> seen.all.add("fallback"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"job", "other"})
+    void fallbackOfAStreamIsSubscribed(String taken) {
+        application(WithFallback.class).run(application -> {
+            try (var _ = Locking.anotherHolderOf(taken, application.getBean(LockManager.class))) {
+                fireAt(DUE, application);
+
+                await().untilAsserted(() -> assertThat(seen.all).containsExactly("fallback"));
+            }
+        });
     }
 
     static class WaitingForEachOther {
