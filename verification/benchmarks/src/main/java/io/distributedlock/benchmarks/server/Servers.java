@@ -94,12 +94,8 @@ public final class Servers implements AutoCloseable {
                 versions.add("PostgreSQL " + postgres.version());
                 yield postgres.address();
             }
-            case MARIADB -> {
-                yield startDatabase(MariaDbServerExtension.own(), MySql.MARIADB);
-            }
-            case MYSQL -> {
-                yield startDatabase(MySqlServerExtension.own(), MySql.MYSQL);
-            }
+            case MARIADB -> startDatabase(MariaDbServerExtension.own(), MySql.MARIADB);
+            case MYSQL -> startDatabase(MySqlServerExtension.own(), MySql.MYSQL);
             case MONGODB -> {
                 MongoDbServerExtension mongoDb = MongoDbServerExtension.replicaSet(1);
                 running.push(mongoDb);
