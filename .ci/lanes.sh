@@ -139,7 +139,7 @@ lane_applications() {
     -Dsurefire.excludes="$(printf 'io/distributedlock/%s/**,' "${core_packages[@]}" "${other_packages[@]}")"'**/*$*'
   expect_tests $journal ReleasedProgramTests,CorrectnessWithJpaTests,CoroutineTests,OverlapTests,AloneTests,CoroutineAloneTests
   expect_tests $journal AlwaysLockedTests,CoroutineAlwaysLockedTests,OpenTelemetryAgentTests
-  expect_tests $journal AllCases,OtherSetupTests,EnhancedEntityTests
+  expect_tests $journal ShopOnH2Tests,ShopOnServerTests,OtherSetupTests,EnhancedEntityTests
 }
 
 lane_server-versions() {
