@@ -42,7 +42,8 @@ import org.springframework.core.annotation.AliasFor;
  * <p><b>Asynchronous methods</b> return immediately, and hold the lock until their work is done: a
  * {@code CompletableFuture} until it is completed, a {@code Mono} or {@code Flux} for each subscription, a Kotlin
  * coroutine until it ends. The future or stream also reports contention and loss, and cancelling it withdraws the
- * request. A method that returns a future runs on a thread of this library and may block; each call that blocks
+ * request. Work that has started finishes under the lock; only a {@code Flux} or {@code Flow} is stopped at once.
+ * A method that returns a future runs on a thread of this library and may block; each call that blocks
  * occupies a thread. With {@code @Async}, it runs on the executor's thread, which waits for the lock.
  *
  * <p><b>Durations</b> are written with a unit: {@code "500ms"}, {@code "5s"}, {@code "PT5S"}, or as a placeholder. Only

@@ -116,7 +116,7 @@ final class EngineConnector implements BeanPostProcessor, PriorityOrdered, Smart
         wirings().forEach(EngineWiring::disconnect);
     }
 
-    private Stream<EngineWiring> wirings() {
+    Stream<EngineWiring> wirings() {
         return engines.stream().flatMap(engine -> EngineWiring.of(engine).stream());
     }
 

@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import org.aspectj.lang.ProceedingJoinPoint;
 import org.aspectj.lang.annotation.Around;
 import org.aspectj.lang.annotation.Aspect;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.core.task.support.ContextPropagatingTaskDecorator;
 import org.springframework.scheduling.annotation.Async;
@@ -33,8 +34,7 @@ abstract class AbstractFallbackTests {
 
         final CompletableFuture<Void> isCancelled = new CompletableFuture<>();
         volatile boolean isOpen;
-        volatile boolean isMinimal;
-        volatile boolean retries;
+        volatile @Nullable CompletableFuture<String> returned;
         volatile Supplier<CompletableFuture<String>> fallback = () -> CompletableFuture.completedFuture("later");
 
         @Around("execution(* *..AbstractFallbackTests.Orders.place*(..))")
@@ -42,8 +42,6 @@ abstract class AbstractFallbackTests {
             CompletableFuture<String> own = (isOpen
                             ? CompletableFuture.failedFuture(new IllegalStateException("open"))
                             : Retries.attempt(call))
-                    .exceptionallyCompose(
-                            failure -> retries ? Retries.attempt(call) : CompletableFuture.failedFuture(failure))
                     .thenApply(String::valueOf)
                     .exceptionallyCompose(failure -> fallback.get())
                     .copy();
@@ -53,7 +51,8 @@ abstract class AbstractFallbackTests {
                     isCancelled.complete(null);
                 }
             });
-            return isMinimal ? own.minimalCompletionStage() : own;
+            returned = own;
+            return own;
         }
     }
 
@@ -135,9 +134,9 @@ abstract class AbstractFallbackTests {
         return CompletableFuture.supplyAsync(this::write, executor);
     }
 
-    /** One callback of the call cancels the wait for the lock, and a second one the work. */
-    static void awaitReturnOfTheMethod(CompletableFuture<String> call) {
-        await().until(() -> call.getNumberOfDependents() > 1);
+    /** The advice's future has one callback of its own, and then gets that of the call. */
+    void awaitReturnOfTheMethod() {
+        await().until(() -> advice.returned, own -> own != null && own.getNumberOfDependents() > 1);
     }
 
     static void assertStaysHeld(LockManager locks) {

@@ -96,10 +96,11 @@ class CancelledCallTests {
                                     .then()
                                     .then(payment.asMono()))
                             .cache();
-                    CompletableFuture<Void> call = context.getBean(Orders.class).future(sale::toFuture);
+                    Disposable call =
+                            context.getBean(Orders.class).stream(sale::flux).subscribe();
                     await().atMost(SOON).until(() -> payment.currentSubscriberCount() == 1);
 
-                    call.cancel(true);
+                    call.dispose();
                     await().atMost(SOON).until(() -> Locking.isFree("order", context.getBean(LockManager.class)));
                     payment.tryEmitEmpty().orThrow();
 

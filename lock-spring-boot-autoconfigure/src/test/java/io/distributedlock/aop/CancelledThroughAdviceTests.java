@@ -92,7 +92,6 @@ class CancelledThroughAdviceTests {
                 return charge;
             });
             CompletableFuture<String> call = method.call(prices, pay);
-            AbstractFallbackTests.awaitReturnOfTheMethod(call);
             await().until(() -> work.getNumberOfDependents() > 0);
 
             call.cancel(true);
@@ -147,12 +146,12 @@ class CancelledThroughAdviceTests {
 
     static class Stages {
 
-        @DistributedLock("stages")
+        @DistributedLock(name = "stages", onLoss = OnLoss.INTERRUPT)
         public CompletionStage<String> load(CompletionStage<String> work) {
             return work;
         }
 
-        @DistributedLock("stage:#{#id}")
+        @DistributedLock(name = "stage:#{#id}", onLoss = OnLoss.INTERRUPT)
         public CompletableFuture<String> loadOne(int id, List<CompletableFuture<String>> work) {
             return work.get(id);
         }
@@ -168,11 +167,11 @@ class CancelledThroughAdviceTests {
         }
     }
 
-    private void assertStageIsCancelled(ApplicationContext context, CompletionStage<String> stage) {
-        CompletionStage<String> call = context.getBean(Stages.class).load(stage);
+    private void assertLossCancels(ApplicationContext context, CompletionStage<String> stage) {
+        context.getBean(Stages.class).load(stage);
         await().until(() -> work.getNumberOfDependents() > 0);
 
-        call.toCompletableFuture().cancel(true);
+        Locking.lose("stages", context.getBean(LockManager.class));
 
         await().untilAsserted(() -> assertThat(work).isCancelled());
         await().until(() -> context.getBean(LockManager.class).held().isEmpty());
@@ -181,22 +180,22 @@ class CancelledThroughAdviceTests {
     /** Redisson's {@code RFuture} is such a stage. */
     @Test
     @SuppressWarnings("unchecked")
-    void callerCancelsAStageThatIsNoCompletableFuture() {
+    void lossCancelsAStageThatIsNoCompletableFuture() {
         CompletionStage<String> stage = (CompletionStage<String>) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {CompletionStage.class, Future.class},
                 (proxy, method, arguments) -> method.invoke(work, arguments));
-        Locking.application(Logs.class, Stages.class).run(context -> assertStageIsCancelled(context, stage));
+        Locking.application(Logs.class, Stages.class).run(context -> assertLossCancels(context, stage));
     }
 
     @Test
-    void callerCancelsThroughAFrozenProxy() {
+    void lossCancelsThroughAFrozenProxy() {
         BeanFactoryPostProcessor freeze = beans -> beans.getBeanDefinition(AopConfigUtils.AUTO_PROXY_CREATOR_BEAN_NAME)
                 .getPropertyValues()
                 .add("frozen", true);
         Locking.application(Logs.class, Stages.class)
                 .withBean("freeze", BeanFactoryPostProcessor.class, () -> freeze)
-                .run(context -> assertStageIsCancelled(context, work));
+                .run(context -> assertLossCancels(context, work));
     }
 
     @Aspect
@@ -227,13 +226,13 @@ class CancelledThroughAdviceTests {
     }
 
     @Test
-    void outerAdviceCancelsConcurrentAttempts() {
+    void lossCancelsConcurrentAttempts() {
         List<CompletableFuture<String>> both = List.of(work, new CompletableFuture<>());
         Locking.application(FanOut.class, Together.class, Stages.class).run(context -> {
             var _ = context.getBean(Stages.class).loadOne(0, both);
             await().until(() -> both.stream().allMatch(each -> each.getNumberOfDependents() > 0));
 
-            context.getBean(FanOut.class).attempts.forEach(attempt -> attempt.cancel(true));
+            List.of("stage:0", "stage:1").forEach(name -> Locking.lose(name, context.getBean(LockManager.class)));
 
             await().untilAsserted(() -> assertThat(both).allMatch(Future::isCancelled));
         });

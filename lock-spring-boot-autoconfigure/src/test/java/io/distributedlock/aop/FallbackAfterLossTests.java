@@ -44,7 +44,7 @@ class FallbackAfterLossTests extends AbstractFallbackTests {
             return new CompletableFuture<>();
         };
         CompletableFuture<String> call = orders.placeUntilLost(CompletableFuture::new);
-        awaitReturnOfTheMethod(call);
+        awaitReturnOfTheMethod();
         if (trigger == Trigger.LOSS_AFTER_A_CANCELLATION) {
             call.cancel(true);
         }
@@ -71,10 +71,11 @@ class FallbackAfterLossTests extends AbstractFallbackTests {
     void methodsTransactionRollsBackAlthoughTheFallbackSucceeds() {
         CompletableFuture<Lease> lease = new CompletableFuture<>();
         inApplication(() -> {
-            awaitReturnOfTheMethod(orders.placeUntilLost(() -> {
+            var unused = orders.placeUntilLost(() -> {
                 lease.complete(locks.currentAll().get(0));
                 return writeOnAnotherThread();
-            }));
+            });
+            awaitReturnOfTheMethod();
             await().until(hasBegun::isDone);
 
             Locking.lose("orders", locks);
@@ -95,7 +96,8 @@ class FallbackAfterLossTests extends AbstractFallbackTests {
             advice.fallback =
                     () -> CompletableFuture.completedFuture(hasItsOwnLock ? stock.audit(this::write) : write());
             mayCommit.complete(null);
-            awaitReturnOfTheMethod(orders.placeUntilLost(CompletableFuture::new));
+            var unused = orders.placeUntilLost(CompletableFuture::new);
+            awaitReturnOfTheMethod();
 
             Locking.lose("orders", locks);
 
@@ -112,8 +114,9 @@ class FallbackAfterLossTests extends AbstractFallbackTests {
     @Test
     void fallbackOfTheCallerCommitsUnderItsOwnLock() {
         inApplication(() -> {
-            CompletableFuture<String> call = stock.reserve(CompletableFuture::new);
-            awaitReturnOfTheMethod(call);
+            CompletableFuture<String> work = new CompletableFuture<>();
+            CompletableFuture<String> call = stock.reserve(() -> work);
+            await().until(() -> work.getNumberOfDependents() > 0);
             CompletableFuture<String> recovered =
                     call.exceptionallyAsync(failure -> stock.reserveLater(this::write), new SimpleAsyncTaskExecutor());
 
@@ -155,10 +158,11 @@ class FallbackAfterLossTests extends AbstractFallbackTests {
         inApplication(() -> {
             advice.fallback = () -> CompletableFuture.completedFuture(write());
             mayCommit.complete(null);
-            awaitReturnOfTheMethod(orders.placeUntilLost(() -> {
+            var unused = orders.placeUntilLost(() -> {
                 later.complete(new ContextPropagatingTaskDecorator().decorate(this::write));
                 return new CompletableFuture<>();
-            }));
+            });
+            awaitReturnOfTheMethod();
 
             Locking.lose("orders", locks);
 
@@ -193,8 +197,8 @@ class FallbackAfterLossTests extends AbstractFallbackTests {
         CompletableFuture<String> work = new CompletableFuture<>();
         inApplication(() -> {
             CompletableFuture<String> call = stock.reserve(() -> work);
-            awaitReturnOfTheMethod(call);
-            var _ = call.exceptionally(failure -> stock.reserveLater(this::write));
+            await().until(() -> work.getNumberOfDependents() > 0);
+            var unused = call.exceptionally(failure -> stock.reserveLater(this::write));
 
             Locking.lose("orders", locks);
 

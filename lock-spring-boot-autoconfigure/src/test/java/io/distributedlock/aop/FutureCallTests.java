@@ -231,17 +231,6 @@ class FutureCallTests {
     }
 
     @Test
-    void cancelledFutureCancelsTheWork() {
-        with(at -> {
-            CompletableFuture<String> result = at.orders().ship(1);
-            await().until(() -> at.orders().calls() == 1);
-            result.cancel(true);
-            assertThat(at.orders().work()).isCancelled();
-            at.awaitFree();
-        });
-    }
-
-    @Test
     void lockOfTheCallingThreadIsReentered() {
         with(at -> {
             try (Lease outer = at.locks().acquire(LockRequest.of("order:1"))) {

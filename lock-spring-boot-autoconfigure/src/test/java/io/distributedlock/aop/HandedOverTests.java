@@ -18,7 +18,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.aspectj.lang.ProceedingJoinPoint;
 import org.aspectj.lang.annotation.Around;
@@ -243,25 +242,19 @@ class HandedOverTests {
 
     @ParameterizedTest
     @ValueSource(classes = {Detached.class, OrderedDetached.class})
-    void resultThatOutlivesItsLockIsReported(Class<?> aspect, CapturedOutput log) {
+    void streamThatOutlivesItsLockIsReported(Class<?> aspect, CapturedOutput log) {
         boolean isInside = aspect == Detached.class;
         Locking.application(Results.class, aspect).run(context -> {
-            Results results = context.getBean(Results.class);
             LockManager locks = context.getBean(LockManager.class);
-            List<Consumer<CompletableFuture<String>>> calls = List.of(
-                    work -> results.stream(work).block(),
-                    work -> results.future(work).join());
-            for (Consumer<CompletableFuture<String>> call : calls) {
-                CompletableFuture<String> work = new CompletableFuture<>();
-                call.accept(work);
-                await().until(() -> isInside ? locks.held().isEmpty() : work.getNumberOfDependents() > 0);
-                assertThat(Locking.isFree("report", locks)).isEqualTo(isInside);
-                work.complete("done");
-                await().until(() -> Locking.isFree("report", locks));
-            }
+            CompletableFuture<String> work = new CompletableFuture<>();
+            context.getBean(Results.class).stream(work).block();
+            await().until(() -> isInside ? locks.held().isEmpty() : work.getNumberOfDependents() > 0);
+            assertThat(Locking.isFree("report", locks)).isEqualTo(isInside);
+            work.complete("done");
+            await().until(() -> Locking.isFree("report", locks));
         });
 
-        assertThat(log.getAll().lines().filter(line -> line.contains(WARNING))).hasSize(isInside ? 2 : 0);
+        assertThat(log.getAll().lines().filter(line -> line.contains(WARNING))).hasSize(isInside ? 1 : 0);
     }
 
     /** Returns only the future of its second attempt. */
@@ -274,13 +267,22 @@ class HandedOverTests {
         }
     }
 
-    @Test
-    void earlierAttemptThatOutlivesTheLockIsReported(CapturedOutput log) {
-        Locking.application(Results.class, DropsTheFirst.class)
-                .run(context -> assertThat(context.getBean(Results.class).future(new CompletableFuture<>()))
-                        .succeedsWithin(Duration.ofSeconds(10)));
+    @ParameterizedTest
+    @ValueSource(classes = {Detached.class, OrderedDetached.class, DropsTheFirst.class})
+    void futureThatAdviceDoesNotAwaitKeepsTheLock(Class<?> aspect, CapturedOutput log) {
+        Locking.application(Results.class, aspect).run(context -> {
+            LockManager locks = context.getBean(LockManager.class);
+            CompletableFuture<String> work = new CompletableFuture<>();
 
-        assertThat(log).containsOnlyOnce(WARNING);
+            assertThat(context.getBean(Results.class).future(work)).succeedsWithin(Duration.ofSeconds(10));
+
+            await().until(() -> work.getNumberOfDependents() > 0);
+            AbstractFallbackTests.assertStaysHeld(locks);
+            work.complete("done");
+            await().until(() -> Locking.isFree("report", locks));
+        });
+
+        assertThat(log).doesNotContain(WARNING);
     }
 
     @Test

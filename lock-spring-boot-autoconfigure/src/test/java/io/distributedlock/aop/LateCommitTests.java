@@ -280,7 +280,7 @@ class LateCommitTests {
     @ResourceLock(Resources.GLOBAL)
     void lossOfANestedMethodIsNotBlamedOnAnEarlierCancellation(CapturedOutput output) {
         inApplication(() -> {
-            CompletableFuture<?> call = start(Kind.MONO, () -> audit.blocking(this::write));
+            CompletableFuture<?> call = start(Kind.FLUX, () -> audit.blocking(this::write));
             await().until(lease::isDone);
             call.cancel(true);
             await().until(() -> Locking.isFree("orders", locks));

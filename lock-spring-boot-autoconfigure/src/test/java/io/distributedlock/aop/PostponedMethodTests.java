@@ -21,10 +21,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.reactivestreams.Publisher;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 import reactor.util.context.Context;
@@ -39,6 +41,11 @@ class PostponedMethodTests {
         public Mono<Boolean> ship(BooleanSupplier work) {
             return Mono.just(work.getAsBoolean());
         }
+
+        @DistributedLock("order")
+        public Flux<Boolean> shipAll(BooleanSupplier work) {
+            return Flux.just(work.getAsBoolean());
+        }
     }
 
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
@@ -46,17 +53,18 @@ class PostponedMethodTests {
     private final AtomicBoolean dropsContext = new AtomicBoolean();
     private final AtomicBoolean hasRun = new AtomicBoolean();
 
-    private Mono<?> postpone(MethodInvocation call) {
-        return Mono.defer(() -> {
+    private Publisher<?> postpone(MethodInvocation call) {
+        Flux<?> later = Flux.defer(() -> {
                     pause.run();
                     try {
-                        return (Mono<?>) Objects.requireNonNull(call.proceed());
+                        return (Publisher<?>) Objects.requireNonNull(call.proceed());
                     } catch (Throwable thrown) {
                         return Mono.error(thrown);
                     }
                 })
                 .subscribeOn(Schedulers.fromExecutor(thread))
                 .contextWrite(context -> dropsContext.get() ? Context.empty() : context);
+        return call.getMethod().getReturnType() == Mono.class ? later.singleOrEmpty() : later;
     }
 
     private void with(BiConsumer<Orders, LockManager> test) {
@@ -89,9 +97,9 @@ class PostponedMethodTests {
     }
 
     @Test
-    void methodDoesNotStartAfterACancellation() {
+    void fluxMethodDoesNotStartAfterACancellation() {
         with((orders, locks) -> {
-            Disposable call = orders.ship(() -> hasRun.getAndSet(true)).subscribe();
+            Disposable call = orders.shipAll(() -> hasRun.getAndSet(true)).subscribe();
             pause.awaitArrival();
 
             call.dispose();

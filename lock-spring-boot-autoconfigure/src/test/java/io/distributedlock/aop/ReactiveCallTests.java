@@ -313,7 +313,11 @@ class ReactiveCallTests {
     void subscriberThatCancelsAtAnyMomentLeavesNoLock() {
         with(at -> {
             for (int i = 0; i < 2_000; i++) {
-                Disposable subscriber = at.orders().ship(1).onErrorComplete().subscribe();
+                Disposable subscriber = (i % 2 == 0
+                                ? at.orders().events()
+                                : at.orders().longWait().flux())
+                        .onErrorComplete()
+                        .subscribe();
                 int spins = ThreadLocalRandom.current().nextInt(20_000);
                 for (int spin = 0; spin < spins; spin++) {
                     Thread.onSpinWait();

@@ -124,7 +124,14 @@ class CoroutineTests {
         }
 
         @DistributedLock("order:1")
-        open suspend fun cleaningUp() {
+        open suspend fun paying() {
+            calls.incrementAndGet()
+            cleaned.await()
+            calls.incrementAndGet()
+        }
+
+        @DistributedLock("order:1")
+        open fun cleaningUp(): Flow<Unit> = flow {
             try {
                 calls.incrementAndGet()
                 awaitCancellation()
@@ -251,9 +258,22 @@ class CoroutineTests {
     }
 
     @Test
-    fun `a cancelled suspend function keeps its lock while it cleans up`() = with {
+    fun `a cancelled suspend function finishes under its lock`() = with {
         runBlocking {
-            val call = launch(Dispatchers.Default) { orders.cleaningUp() }
+            val call = launch(Dispatchers.Default) { orders.paying() }
+            await().until { orders.calls.get() == 1 }
+            call.cancelAndJoin()
+        }
+        assertThat(isFree()).isFalse()
+        orders.cleaned.complete(Unit)
+        await().until { isFree() }
+        assertThat(orders.calls.get()).isEqualTo(2)
+    }
+
+    @Test
+    fun `a cancelled flow keeps its lock while it cleans up`() = with {
+        runBlocking {
+            val call = launch(Dispatchers.Default) { orders.cleaningUp().toList() }
             await().until { orders.calls.get() == 1 }
             call.cancel()
             assertThat(orders.cleaning.await(30, TimeUnit.SECONDS)).isTrue()

@@ -1,5 +1,7 @@
 package smoke;
 
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.ExecutionException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +13,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** The shop's records, and a payment provider that charges at once, but replies only when the test lets it. */
 class Carts {
 
+    /** What a job waits for under its lock. */
+    final AtomicReference<CompletableFuture<Void>> report = new AtomicReference<>(CompletableFuture.allOf());
+
+    private final Set<String> shipped = ConcurrentHashMap.newKeySet();
+    private final Map<String, CompletableFuture<String>> awaited = new ConcurrentHashMap<>();
     private final Set<String> paid = ConcurrentHashMap.newKeySet();
     private final List<String> charges = new CopyOnWriteArrayList<>();
     private final Map<String, CompletableFuture<String>> replies = new ConcurrentHashMap<>();
@@ -21,8 +28,32 @@ class Carts {
 
     CompletableFuture<String> charge(String cart) {
         CompletableFuture<String> reply = replies.computeIfAbsent(cart, first -> new CompletableFuture<>());
+        CompletableFuture<String> copy = reply.copy();
+        awaited.put(cart, copy);
         charges.add(cart);
-        return reply.copy();
+        return copy;
+    }
+
+    /** Blocks, and stops at an interrupt. */
+    String pay(String cart) {
+        try {
+            return isPaid(cart) ? "already paid" : record(charge(cart).get());
+        } catch (InterruptedException | ExecutionException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    boolean isAbandoned(String cart) {
+        return awaited.get(cart).isCancelled();
+    }
+
+    String ship(String cart) {
+        shipped.add(cart);
+        return "shipped";
+    }
+
+    boolean isShipped(String cart) {
+        return shipped.contains(cart);
     }
 
     String record(String cart) {

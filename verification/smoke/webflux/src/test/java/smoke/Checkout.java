@@ -1,5 +1,13 @@
 package smoke;
 
+import reactor.core.scheduler.Scheduler;
+import reactor.core.publisher.Flux;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.scheduling.annotation.Scheduled;
+import io.distributedlock.annotation.ScheduledLock;
+import io.distributedlock.LockRequest;
+import io.distributedlock.LockManager;
+import java.time.Duration;
 import io.distributedlock.annotation.DistributedLock;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -10,7 +18,9 @@ import reactor.core.scheduler.Schedulers;
 
 /** One payment in each style of method: check, charge, record. */
 @RestController
-record Checkout(Payments payments) {
+record Checkout(Payments payments, Carts carts, LockManager locks) {
+
+    private static final Scheduler OWN_THREADS = Schedulers.newBoundedElastic(4, 4, "own", 1, true);
 
     @DistributedLock(name = "checkout:#{#cart}", waitTime = "0")
     static class Payments {
@@ -27,8 +37,12 @@ record Checkout(Payments payments) {
                     : Mono.fromFuture(carts.charge(cart)).map(carts::record);
         }
 
-        public Mono<String> cachedInside(String cart) {
-            return mono(cart).cache();
+        public Flux<String> flux(String cart) {
+            return mono(cart).flux();
+        }
+
+        public Mono<String> ship(String cart) {
+            return Mono.just(carts.ship(cart));
         }
 
         public CompletableFuture<String> future(String cart) {
@@ -37,47 +51,61 @@ record Checkout(Payments payments) {
                     : carts.charge(cart).thenApply(carts::record);
         }
 
-        public CompletableFuture<String> copiedInside(String cart) {
-            return future(cart).copy();
+        public String blocking(String cart) {
+            return carts.pay(cart);
         }
 
-        public String blocking(String cart) throws Exception {
-            return carts.isPaid(cart) ? "already paid" : carts.record(carts.charge(cart).get());
+        @Scheduled(fixedDelay = 50)
+        @ScheduledLock("report")
+        public void report() {
+            carts.report.get().join();
         }
     }
 
-    @PostMapping("/mono/{cart}")
+    @RequestMapping("/mono/{cart}")
     Mono<String> mono(@PathVariable String cart) {
         return payments.mono(cart);
     }
 
-    @PostMapping("/cached/{cart}")
-    Mono<String> cached(@PathVariable String cart) {
-        return payments.mono(cart).cache();
+    @RequestMapping("/flux/{cart}")
+    Flux<String> flux(@PathVariable String cart) {
+        return payments.flux(cart);
     }
 
-    @PostMapping("/cachedInside/{cart}")
-    Mono<String> cachedInside(@PathVariable String cart) {
-        return payments.cachedInside(cart);
-    }
-
-    @PostMapping("/future/{cart}")
+    @RequestMapping("/future/{cart}")
     CompletableFuture<String> future(@PathVariable String cart) {
         return payments.future(cart);
     }
 
-    @PostMapping("/copied/{cart}")
-    CompletableFuture<String> copied(@PathVariable String cart) {
-        return payments.future(cart).copy();
-    }
-
-    @PostMapping("/copiedInside/{cart}")
-    CompletableFuture<String> copiedInside(@PathVariable String cart) {
-        return payments.copiedInside(cart);
-    }
-
-    @PostMapping("/blocking/{cart}")
+    @RequestMapping("/blocking/{cart}")
     Mono<String> blocking(@PathVariable String cart) {
         return Mono.fromCallable(() -> payments.blocking(cart)).subscribeOn(Schedulers.boundedElastic());
+    }
+
+    @RequestMapping("/inCode/{cart}")
+    Mono<String> inCode(@PathVariable String cart) {
+        LockRequest lock = LockRequest.of("checkout:" + cart).waitTime(Duration.ZERO);
+        return Mono.fromCallable(() -> locks.withLock(lock, () -> carts.pay(cart))).subscribeOn(OWN_THREADS);
+    }
+
+    @RequestMapping("/monoThenShip/{cart}")
+    Mono<String> monoThenShip(@PathVariable String cart) {
+        return payments.mono(cart).then(payments.ship(cart));
+    }
+
+    @RequestMapping("/futureThenShip/{cart}")
+    Mono<String> futureThenShip(@PathVariable String cart) {
+        return Mono.fromFuture(payments.future(cart)).then(payments.ship(cart));
+    }
+
+    /** No lock is held during the charge. */
+    @RequestMapping("/lockThenPay/{cart}")
+    Mono<String> lockThenPay(@PathVariable String cart) {
+        return payments.ship(cart).then(unlocked(cart));
+    }
+
+    @RequestMapping("/unlocked/{cart}")
+    Mono<String> unlocked(@PathVariable String cart) {
+        return Mono.fromFuture(() -> carts.charge(cart)).map(carts::record);
     }
 }

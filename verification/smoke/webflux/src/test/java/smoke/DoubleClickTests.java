@@ -1,5 +1,7 @@
 package smoke;
 
+import org.springframework.scheduling.annotation.EnableScheduling;
+import java.util.concurrent.CompletableFuture;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -27,112 +29,96 @@ import org.springframework.http.server.reactive.HttpHandlerDecoratorFactory;
 import reactor.core.publisher.Mono;
 
 /** At a second click, a browser closes the connection of its first request, and sends another. */
-@ExtendWith(OutputCaptureExtension.class)
 class DoubleClickTests {
 
     @EnableAutoConfiguration
+    @EnableScheduling
     @Import({Carts.class, Checkout.class, Checkout.Payments.class, SuspendingCheckout.class})
     static class Application {}
 
-    static class Recipe {
-
-        @Bean
-        HttpHandlerDecoratorFactory finishWrites() {
-            return handler -> (request, response) -> {
-                Mono<Void> handling = handler.handle(request, response);
-                return request.getMethod() == HttpMethod.GET ? handling : handling.cache();
-            };
-        }
-    }
-
     private static final ConditionFactory WAIT = await().atMost(Duration.ofMinutes(1));
 
-    private static ConfigurableApplicationContext plain;
-    private static ConfigurableApplicationContext withRecipe;
+    private static ConfigurableApplicationContext shop;
+    private static Carts carts;
+    private static LockManager locks;
 
     private final String cart = UUID.randomUUID().toString();
 
     @BeforeAll
     static void start() {
-        String[] settings = {"--server.address=127.0.0.1", "--server.port=0", "--lock.backend=memory"};
-        plain = new SpringApplicationBuilder(Application.class).run(settings);
-        withRecipe = new SpringApplicationBuilder(Application.class, Recipe.class).run(settings);
+        shop = new SpringApplicationBuilder(Application.class)
+                .run("--server.address=127.0.0.1", "--server.port=0", "--lock.backend=memory");
+        carts = shop.getBean(Carts.class);
+        locks = shop.getBean(LockManager.class);
     }
 
     @AfterAll
     static void stop() {
-        plain.close();
-        withRecipe.close();
+        shop.close();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"mono", "future", "blocking", "coroutine"})
-    void recipeChargesOnce(String style, CapturedOutput output) throws IOException {
-        int earlier = output.length();
+    @ValueSource(
+            strings = {
+                "POST /mono", "POST /future", "POST /coroutine", "POST /flux", "POST /blocking", "POST /inCode",
+                "GET /mono", "GET /future", "GET /coroutine"
+            })
+    void cartIsChargedOnce(String request) throws IOException {
+        disconnectDuringTheCharge(request);
 
-        assertChargesOnce(withRecipe, style);
-
-        assertThat(output.getAll().substring(earlier)).doesNotContain("during its work");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"cached", "copied"})
-    void callerCanProtectASingleCall(String style) throws IOException {
-        assertChargesOnce(plain, style);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"mono", "future", "blocking", "coroutine", "cachedInside", "copiedInside"})
-    void withoutTheRecipeTheCartIsChargedTwice(String style, CapturedOutput output) throws IOException {
-        Carts carts = plain.getBean(Carts.class);
-        disconnectDuringTheCharge(plain, style);
-        awaitRelease(plain);
-
-        try (Socket second = post(plain, style)) {
-            WAIT.untilAsserted(() -> assertThat(carts.charges(cart)).isEqualTo(2));
-            carts.reply(cart);
-            assertThat(response(second)).startsWith("HTTP/1.1 200");
-        }
-        if (!style.equals("blocking")) { // which sees only an interrupt
-            WAIT.untilAsserted(() -> assertThat(output).containsPattern("WARN.*[.]" + style + ".* during its work"));
-        }
-    }
-
-    private void assertChargesOnce(ConfigurableApplicationContext shop, String style) throws IOException {
-        Carts carts = shop.getBean(Carts.class);
-        disconnectDuringTheCharge(shop, style);
-
-        try (Socket second = post(shop, style)) {
+        try (Socket second = send(request)) {
             assertThat(response(second)).startsWith("HTTP/1.1 409");
         }
         carts.reply(cart);
-        awaitRelease(shop);
-        try (Socket later = post(shop, style)) {
-            assertThat(response(later)).endsWith("already paid");
+        WAIT.until(() -> locks.held().isEmpty());
+        try (Socket later = send(request)) {
+            assertThat(response(later)).contains("already paid");
         }
         assertThat(carts.charges(cart)).isOne();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"POST /monoThenShip", "POST /futureThenShip", "POST /lockThenPay"})
+    void restOfTheRequestRunsToo(String request) throws IOException {
+        disconnectDuringTheCharge(request);
+
+        carts.reply(cart);
+
+        WAIT.until(() -> carts.isPaid(cart) && carts.isShipped(cart) && locks.held().isEmpty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"POST /unlocked", "GET /flux", "GET /lockThenPay"})
+    void otherRequestsAreCancelledWhileAJobHoldsALock(String request) throws IOException {
+        CompletableFuture<Void> jobEnd = new CompletableFuture<>();
+        carts.report.set(jobEnd);
+        try {
+            WAIT.until(() -> jobEnd.getNumberOfDependents() > 0);
+
+            disconnectDuringTheCharge(request);
+
+            WAIT.until(() -> carts.isAbandoned(cart));
+        } finally {
+            jobEnd.complete(null);
+        }
+        WAIT.until(() -> locks.held().isEmpty());
+    }
+
     /** Returns when the server has closed its side too. */
-    private void disconnectDuringTheCharge(ConfigurableApplicationContext shop, String style) throws IOException {
-        try (Socket first = post(shop, style)) {
-            WAIT.until(() -> shop.getBean(Carts.class).charges(cart) == 1);
+    private void disconnectDuringTheCharge(String request) throws IOException {
+        try (Socket first = send(request)) {
+            WAIT.until(() -> carts.charges(cart) == 1);
             first.shutdownOutput();
             assertThat(response(first)).isEmpty();
         }
     }
 
-    private void awaitRelease(ConfigurableApplicationContext shop) {
-        LockManager locks = shop.getBean(LockManager.class);
-        WAIT.until(() -> locks.inspect("checkout:" + cart).holders().isEmpty());
-    }
-
-    private Socket post(ConfigurableApplicationContext shop, String style) throws IOException {
+    private Socket send(String request) throws IOException {
         int port = shop.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
         Socket socket = new Socket("127.0.0.1", port);
         socket.setSoTimeout(60_000);
-        String request = "POST /%s/%s HTTP/1.1\r\nHost: shop\r\nConnection: close\r\nContent-Length: 0\r\n\r\n";
-        socket.getOutputStream().write(request.formatted(style, cart).getBytes(US_ASCII));
+        String text = "%s/%s HTTP/1.1\r\nHost: shop\r\nConnection: close\r\nContent-Length: 0\r\n\r\n";
+        socket.getOutputStream().write(text.formatted(request, cart).getBytes(US_ASCII));
         return socket;
     }
 

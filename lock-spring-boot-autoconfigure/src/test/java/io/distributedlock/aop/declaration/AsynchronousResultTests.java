@@ -56,7 +56,7 @@ class AsynchronousResultTests {
                     .isThrownBy(() -> context.getBean(Anything.class).object(result))
                     .withMessageContaining("Anything.object(Object)")
                     .withMessageContaining(result.getClass().getName())
-                    .withMessageContaining("acquireAsync()");
+                    .withMessageContaining("Return the Flux or future itself");
             assertThat(context.getBean(LockManager.class).held()).isEmpty();
         });
     }

@@ -1,7 +1,9 @@
 package io.distributedlock.aop.declaration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.distributedlock.LockManager;
 import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
 import io.grpc.stub.StreamObserver;
@@ -11,28 +13,26 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.ResourceLock;
-import org.junit.jupiter.api.parallel.Resources;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.reactivestreams.Publisher;
 import org.springframework.core.OverridingClassLoader;
 import org.springframework.core.io.Resource;
 import org.springframework.data.domain.Page;
 import org.springframework.http.ResponseEntity;
+import org.springframework.web.reactive.function.server.ServerResponse;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** A result that wraps a stream or a future is returned, and unlocked, before that work is done. */
-@ExtendWith(OutputCaptureExtension.class)
-@ResourceLock(Resources.GLOBAL)
+/** A result that wraps a stream or a future would be returned, and unlocked, before that work is done. */
 class WorkInsideResultTests {
-
-    private static final String WARNING = "is released before the work inside its result";
 
     static class Base<T> {
         @DistributedLock("a")
@@ -41,46 +41,84 @@ class WorkInsideResultTests {
         }
     }
 
-    @DistributedLock("a")
-    static class Later extends Base<StreamingResponseBody> {
-        public ResponseEntity<StreamingResponseBody> download() {
-            return ResponseEntity.noContent().build();
-        }
+    static class Download extends Base<StreamingResponseBody> {}
 
-        public ResponseEntity<? extends SseEmitter> events() {
-            return ResponseEntity.noContent().build();
+    abstract static class Returning<T> {
+        @DistributedLock("a")
+        public @Nullable T run() {
+            return null;
         }
+    }
 
-        public Mono<ResponseEntity<Flux<String>>> nested() {
+    static class Events extends Returning<ResponseEntity<? extends SseEmitter>> {}
+
+    static class Tasks extends Returning<Map<String, Future<?>>> {}
+
+    static class Futures extends Returning<CompletableFuture<?>[]> {}
+
+    static class Upload extends Returning<StreamObserver<String>> {}
+
+    static class Nested {
+        @DistributedLock("a")
+        public Mono<ResponseEntity<Flux<String>>> run() {
             return Mono.empty();
         }
+    }
 
-        public CompletableFuture<Stream<String>> rows() {
+    static class Rows {
+        @DistributedLock("a")
+        public CompletableFuture<Stream<String>> run() {
             return new CompletableFuture<>();
         }
+    }
 
-        public Map<String, Future<?>> tasks() {
-            return Map.of();
+    @ParameterizedTest
+    @ValueSource(
+            classes = {Download.class, Events.class, Tasks.class, Futures.class, Upload.class, Nested.class, Rows.class
+            })
+    void declaredTypeFailsTheStartupWithTheFix(Class<?> bean) {
+        Locking.application(bean)
+                .run(context -> assertThat(context.getStartupFailure())
+                        .hasStackTraceContaining("released before the work inside its result")
+                        .hasStackTraceContaining("write to the HttpServletResponse"));
+    }
+
+    @DistributedLock("a")
+    static class Hidden {
+        public ResponseEntity<?> response(Object body) {
+            return ResponseEntity.ok(body);
         }
 
-        public CompletableFuture<?>[] array() {
-            return new CompletableFuture<?>[0];
+        public CompletableFuture<ResponseEntity<?>> future(Object body) {
+            return CompletableFuture.completedFuture(ResponseEntity.ok(body));
         }
 
-        public StreamObserver<String> upload(StreamObserver<String> replies) {
-            return replies;
+        public Mono<ServerResponse> route(Publisher<String> body) {
+            return ServerResponse.ok().body(body, String.class);
         }
     }
 
     @Test
-    void startupNamesEachMethodOnceWithTheFix(CapturedOutput log) {
-        Locking.application(Later.class).run(context -> assertThat(context).hasNotFailed());
+    void hiddenWorkFailsTheCallBeforeItStarts() {
+        AtomicBoolean hasStarted = new AtomicBoolean();
+        StreamingResponseBody download = out -> hasStarted.set(true);
+        Flux<String> rows = Flux.just("row").doFirst(() -> hasStarted.set(true));
+        Locking.application(Hidden.class).run(context -> {
+            Hidden hidden = context.getBean(Hidden.class);
+            List<ThrowingCallable> calls = List.of(
+                    () -> hidden.response(download),
+                    () -> hidden.future(rows).join(),
+                    () -> hidden.route(rows).block());
 
-        assertThat(log.getAll().lines().filter(line -> line.contains(WARNING)))
-                .allMatch(line -> line.contains("write to the HttpServletResponse"))
-                .map(line -> line.replaceAll(".*\\.(\\w+)\\(\\w*\\).*", "$1"))
-                .containsExactlyInAnyOrder(
-                        "inherited", "download", "events", "nested", "rows", "tasks", "array", "upload");
+            assertThat(calls)
+                    .allSatisfy(call -> assertThatThrownBy(call)
+                            .hasMessageContaining("would continue after the lock was released")
+                            .hasMessageContaining("Return the Flux or future itself"));
+            assertThat(hasStarted).isFalse();
+            assertThat(hidden.response("text").getBody()).isEqualTo("text");
+            assertThat(hidden.route(Mono.just("text")).block()).isNotNull();
+            assertThat(context.getBean(LockManager.class).held()).isEmpty();
+        });
     }
 
     @DistributedLock("a")
@@ -144,9 +182,7 @@ class WorkInsideResultTests {
     }
 
     @Test
-    void ordinaryResultsGetNoWarning(CapturedOutput log) {
+    void ordinaryResultsAreAccepted() {
         Locking.application(Ordinary.class).run(context -> assertThat(context).hasNotFailed());
-
-        assertThat(log).doesNotContain(WARNING);
     }
 }

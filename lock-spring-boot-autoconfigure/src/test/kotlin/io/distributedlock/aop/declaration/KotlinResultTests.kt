@@ -4,43 +4,53 @@ import io.distributedlock.Locking
 import io.distributedlock.annotation.DistributedLock
 import kotlinx.coroutines.flow.Flow
 import kotlinx.coroutines.flow.emptyFlow
+import kotlinx.coroutines.runBlocking
 import org.assertj.core.api.Assertions.assertThat
 import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
-import org.junit.jupiter.api.extension.ExtendWith
-import org.junit.jupiter.api.parallel.Isolated
-import org.springframework.boot.test.system.CapturedOutput
-import org.springframework.boot.test.system.OutputCaptureExtension
 import org.springframework.http.ResponseEntity
 
 @Tag("integrations")
-@Isolated
-@ExtendWith(OutputCaptureExtension::class)
 class KotlinResultTests {
 
+    open class Lazy {
+        @DistributedLock("a")
+        open fun rows(): Sequence<Int> = sequenceOf(1)
+    }
+
+    open class Wrapped {
+        @DistributedLock("a")
+        open suspend fun rows(): ResponseEntity<Flow<Int>> = ResponseEntity.ok(emptyFlow())
+    }
+
+    @Test
+    fun `work inside a result fails at startup`() {
+        listOf(Lazy::class.java, Wrapped::class.java).forEach { bean ->
+            Locking.application(bean).run {
+                assertThat(it.startupFailure).hasStackTraceContaining("before the work inside its result")
+            }
+        }
+    }
+
     open class Rows {
-        @DistributedLock("a")
-        open fun lazy(): Sequence<Int> = sequenceOf(1)
-
-        @DistributedLock("a")
-        open suspend fun wrapped(): ResponseEntity<Flow<Int>> = ResponseEntity.ok(emptyFlow())
-
         @DistributedLock("a")
         open suspend fun list(): List<Int> = listOf(1)
 
         @DistributedLock("a")
         open suspend fun nothing() {}
+
+        @DistributedLock("a")
+        open suspend fun hidden(): ResponseEntity<*> = ResponseEntity.ok(emptyFlow<Int>())
     }
 
     @Test
-    fun `work inside a result gets a warning and is still returned`(output: CapturedOutput) {
+    fun `hidden work fails the call`() {
         Locking.application(Rows::class.java).run {
-            assertThat(it.getBean(Rows::class.java).lazy().toList()).containsExactly(1)
+            val rows = it.getBean(Rows::class.java)
+            assertThat(runBlocking { rows.list() }).containsExactly(1)
+            assertThat(runCatching { runBlocking { rows.hidden() } }.exceptionOrNull())
+                .hasMessageContaining("would continue after the lock was released")
         }
-
-        val reported = output.all.lines().filter { "before the work inside its result" in it }
-        assertThat(reported.map { it.substringAfter("Rows.").substringBefore("(") })
-            .containsExactlyInAnyOrder("lazy", "wrapped")
     }
 
     open class SuspendedFlow {

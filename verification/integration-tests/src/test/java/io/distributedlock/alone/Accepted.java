@@ -22,9 +22,10 @@ enum Accepted {
     OUTSIDE_TRANSACTION("The method runs outside the caller's transaction"),
     NO_INTERRUPT_FLAG("The interrupt flag is not shared"),
     FAILS_INSTEAD_OF_THROWING("An exception arrives in the future or stream"),
+    ONLY_THE_WAIT_ENDS("A timeout or a cancellation ends only the caller's wait"),
     FUTURE_IS_NOT_RETRIED("`@Retryable` does not retry a future"),
     UNWRAPPED("Handlers get no `CompletionException`"),
-    TIMEOUT_ENDS_ONLY_THE_WAIT("A timeout ends only the caller's wait"),
+    CANNOT_JOIN("A `@Transactional` future is refused in its caller's transaction"),
     CALLED_FOR_EACH_SUBSCRIPTION("The method is called for each subscription"),
     NULL_IS_EMPTY("`null` is an empty stream"),
     MIN_HOLD_TIME("A job is skipped during its `minHoldTime`"),
@@ -60,7 +61,17 @@ enum Accepted {
                 d.kind().isFuture()
                         && d.isIn("result")
                         && d.with().equals(d.without().replace("CompletionException<", ""));
-            case TIMEOUT_ENDS_ONLY_THE_WAIT -> d.kind() == Kind.FUTURE && d.is("workHasTimedOut", "true", "false");
+            case ONLY_THE_WAIT_ENDS ->
+                d.kind() == Kind.FUTURE
+                        ? d.is("workHasTimedOut", "true", "false") || d.is("workIsCancelled", "true", "false")
+                        : d.scenario().outlastsCancellation() && d.isIn("signals", "rows", "callbacks");
+            case CANNOT_JOIN ->
+                d.kind().isFuture()
+                        && d.isCalledBy(IN_TRANSACTION)
+                        && declared.isTransactional()
+                        && (d.with().equals(NONE)
+                                || d.with().equals("0")
+                                || d.with().equals("throws IllegalStateException"));
             case CALLED_FOR_EACH_SUBSCRIPTION ->
                 d.kind().isStream()
                         && (d.is("calledBeforeSubscription", "true", "false")

@@ -27,7 +27,7 @@ final class Beans {
             import io.distributedlock.annotation.*;
             import java.util.Optional;
             import java.util.concurrent.CompletableFuture;
-            import org.springframework.cache.annotation.Cacheable;
+            import org.springframework.cache.annotation.*;
             import org.springframework.context.event.EventListener;
             import org.springframework.scheduling.annotation.*;
             import org.springframework.security.access.prepost.*;
@@ -160,6 +160,8 @@ final class Beans {
         String propagation = kind == Kind.TRANSACTION_LISTENER ? ", propagation = Propagation.REQUIRES_NEW" : "";
         return declared.replace("(TM", "(value = TM")
                 .replace("TM", manager + propagation)
-                .replace("RETRYABLE", RETRYABLE);
+                .replace("RETRYABLE", RETRYABLE)
+                // The only cache annotation that a Flux may have inside its lock.
+                .replace("@Cacheable(", kind == Kind.FLUX ? "@CacheEvict(beforeInvocation = true, " : "@Cacheable(");
     }
 }

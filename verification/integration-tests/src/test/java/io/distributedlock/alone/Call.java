@@ -156,7 +156,7 @@ final class Call {
         }
         if (scenario.ending() == Ending.CANCEL) {
             result.cancel(true);
-            trace.add("workIsCancelled", scenario.kind() == Kind.FUTURE && Trace.eventually(work.future::isCancelled));
+            trace.add("workIsCancelled", work.future.isCancelled());
         } else if (scenario.ending() == Ending.TIMEOUT) {
             result.completeExceptionally(new TimeoutException()); // as orTimeout does
             trace.add("workHasTimedOut", work.future.isDone());
@@ -188,6 +188,9 @@ final class Call {
             timeout.complete(true);
         }
         addResult(subscriber.end);
+        if (scenario.outlastsCancellation()) {
+            work.finish();
+        }
     }
 
     private void addResult(CompletableFuture<String> end) {

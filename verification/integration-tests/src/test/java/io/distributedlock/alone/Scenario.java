@@ -114,6 +114,13 @@ record Scenario(
         return ending.hangs() || ending == Ending.FIRST_ONLY;
     }
 
+    /** Whether the library lets a stream finish whose subscriber has cancelled. */
+    boolean outlastsCancellation() {
+        return ending.hangs()
+                && (kind == Kind.MONO || kind == Kind.COROUTINE)
+                && caller != Caller.IN_REACTIVE_TRANSACTION;
+    }
+
     @Override
     public String toString() {
         return "%s %s %s %s %s".formatted(job == null ? kind : job + " job", declared, caller, ending, elsewhere);

@@ -160,7 +160,7 @@ public final class Work {
     private Flux<Object> stream(int size) {
         Flux<Object> values = Flux.range(1, ending == Ending.EMPTY ? 0 : size).cast(Object.class);
         Flux<Object> source = ending.hangs()
-                ? Flux.never().doOnRequest(demand -> started.complete(true))
+                ? Mono.fromFuture(future, true).flux().doOnRequest(demand -> started.complete(true))
                 : ending.fails() ? values.take(size - 1).concatWith(Mono.error(failure)) : values;
         return Flux.deferContextual(context -> {
             runs.incrementAndGet();

@@ -54,12 +54,7 @@ record Combination(Way way, Phase phase, Ending ending, Caller caller) {
 
     /** Whether no library can keep the next holder out. docs/reference/holding.md lists these cases. */
     boolean mayOverlap() {
-        boolean isCancelled = ending == Ending.CANCELLATION
-                || (way.isStream() && (ending == Ending.TIMEOUT || ending == Ending.INTERRUPT));
-        boolean worksOnAnotherThread =
-                way == Way.MONO_ON_SCHEDULER || way == Way.NESTED_FUTURE || way == Way.NESTED_MONO;
-        boolean ignoresCancellation = way == Way.FUTURE_ON_EXECUTOR || (worksOnAnotherThread && phase == Phase.WORKING);
-        return ending == Ending.LOSS || runsWithoutLock() || (isCancelled && ignoresCancellation);
+        return ending == Ending.LOSS || runsWithoutLock();
     }
 
     boolean runsWithoutLock() {

@@ -7,6 +7,7 @@ import io.distributedlock.annotation.ScheduledLock
 import kotlinx.coroutines.flow.Flow
 import kotlinx.coroutines.reactor.awaitSingleOrNull
 import org.junit.jupiter.api.Test
+import org.springframework.cache.annotation.CacheEvict
 import org.springframework.cache.annotation.Cacheable
 import org.springframework.core.ReactiveAdapterRegistry
 import org.springframework.scheduling.annotation.Scheduled
@@ -80,7 +81,7 @@ class CoroutineAloneTests : AloneTable() {
         @DistributedLock("#{#work.lock()}")
         open suspend fun coroutine(work: Work): Any? = work.mono()!!.awaitSingleOrNull()
 
-        @Cacheable("results", key = "#work.lock()")
+        @CacheEvict("results", key = "#work.lock()", beforeInvocation = true)
         @DistributedLock("#{#work.lock()}")
         open fun flow(work: Work): Flow<Any> = flowOf(work)
     }

@@ -5,6 +5,7 @@ import kotlinx.coroutines.flow.Flow
 import kotlinx.coroutines.reactor.awaitSingle
 import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
+import org.springframework.cache.annotation.CacheEvict
 import org.springframework.cache.annotation.Cacheable
 import org.springframework.security.access.prepost.PostAuthorize
 import org.springframework.security.access.prepost.PreAuthorize
@@ -83,7 +84,7 @@ class CoroutineAlwaysLockedTests : AlwaysLockedTable() {
         @Cacheable("results", key = "#work.lock()")
         override suspend fun coroutine(work: Attempts) = super.coroutine(work)
 
-        @Cacheable("results", key = "#work.lock()")
+        @CacheEvict("results", key = "#work.lock()", beforeInvocation = true)
         override fun flow(work: Attempts) = super.flow(work)
     }
 
