@@ -96,7 +96,7 @@ class ReEntryTests extends EngineFixture {
     void leaseWithoutOpenHandlesIsNotReentered() {
         LeaseHandle handle = (LeaseHandle) engine.acquire(order);
         handle.release();
-        assertThat(handle.reenter(handle.lease().request())).isNull();
+        assertThat(handle.lease().openHandle(handle.lease().request())).isFalse();
     }
 
     @Test

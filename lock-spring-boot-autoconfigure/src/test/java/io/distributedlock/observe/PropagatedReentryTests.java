@@ -8,29 +8,21 @@ import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.task.TaskExecutionAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.task.support.ContextPropagatingTaskDecorator;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 
 /** What the guide says about {@code @Async} tasks that a locked method starts with its context. */
-@Isolated
-@ExtendWith(OutputCaptureExtension.class)
 class PropagatedReentryTests {
-
-    private static final String WARNING = "Lock 'order:1' does not exclude the threads";
 
     private final ApplicationContextRunner application = Locking.application(Tasks.class, Orders.class)
             .withConfiguration(AutoConfigurations.of(TaskExecutionAutoConfiguration.class))
@@ -68,32 +60,33 @@ class PropagatedReentryTests {
     }
 
     @Test
-    void concurrentTasksAreReportedOnce(CapturedOutput output) {
+    void concurrentTasksTakeTurns() {
         application.run(context -> {
             Orders orders = context.getBean(Orders.class);
-            CyclicBarrier allInside = new CyclicBarrier(4);
-            Supplier<CompletableFuture<?>> fourTasks = () ->
-                    CompletableFuture.allOf(Stream.generate(() -> task(orders, () -> allInside.await(30, SECONDS)))
+            AtomicInteger counter = new AtomicInteger();
+            Callable<Object> increment = () -> {
+                int read = counter.get();
+                Thread.sleep(20); // lets an overlap show
+                return counter.getAndSet(read + 1);
+            };
+
+            assertThat(orders.future(() -> CompletableFuture.allOf(Stream.generate(() -> task(orders, increment))
                             .limit(4)
-                            .toArray(CompletableFuture[]::new));
+                            .toArray(CompletableFuture[]::new))))
+                    .succeedsWithin(30, SECONDS);
 
-            assertThat(orders.future(fourTasks)).succeedsWithin(30, SECONDS);
-            assertThat(orders.future(fourTasks)).succeedsWithin(30, SECONDS);
-
-            assertThat(output.getAll()).containsOnlyOnce(WARNING);
+            assertThat(counter).hasValue(4);
         });
     }
 
     @Test
-    void successiveTasksReenterWithoutAWarning(CapturedOutput output) {
+    void successiveTasksReenter() {
         application.run(context -> {
             Orders orders = context.getBean(Orders.class);
             Function<Object, CompletableFuture<Object>> step = before -> task(orders, () -> "done");
 
             assertThat(orders.future(() -> step.apply("").thenCompose(step).thenCompose(step)))
                     .succeedsWithin(30, SECONDS);
-
-            assertThat(output.getAll()).doesNotContain(WARNING);
         });
     }
 

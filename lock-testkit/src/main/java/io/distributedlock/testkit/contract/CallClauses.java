@@ -46,6 +46,24 @@ abstract class CallClauses extends ManagerClauses {
     }
 
     @Test
+    @DisplayName("runs the calls that are nested in it one after another")
+    void nestedCallsTakeTurns() throws Exception {
+        LockCall call = one.startCall(List.of(both.request()));
+        try (LeaseGroup _ = both.resultOf(call.granted());
+                LockCall.Scope _ = call.enter()) {
+            CompletableFuture<LeaseGroup> first =
+                    one.startCall(List.of(both.atOnce())).granted();
+            CompletableFuture<LeaseGroup> second =
+                    one.startCall(List.of(both.atOnce())).granted();
+            try (LeaseGroup _ = both.resultOf(first)) {
+                assertThat(second).isNotDone();
+            }
+            both.resultOf(second).close();
+        }
+        both.assertNothingIsLeft();
+    }
+
+    @Test
     @DisplayName("waits without blocking a thread, and gets a greater token")
     void waitsWithoutAThread() throws Exception {
         Lease before = two.acquire(both.request());
