@@ -5,6 +5,8 @@ import java.util.function.BooleanSupplier;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.server.reactive.HttpHandler;
 import org.springframework.http.server.reactive.HttpHandlerDecoratorFactory;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.SignalType;
 
 /** Keeps a client's disconnect from cancelling a WebFlux request that may write, if it uses a lock (ADR 0049). */
 public final class LockedRequests implements HttpHandlerDecoratorFactory {
@@ -19,16 +21,25 @@ public final class LockedRequests implements HttpHandlerDecoratorFactory {
     @Override
     public HttpHandler apply(HttpHandler handler) {
         return (request, response) -> {
-            if (HttpMethod.GET.equals(request.getMethod())) {
-                return handler.handle(request, response);
-            }
-            AtomicBoolean hasLocked = new AtomicBoolean();
-            return Uncancelled.of(
-                    handler.handle(request, response)
-                            .contextWrite(context -> context.put(LockedStream.HAS_LOCKED, hasLocked)),
-                    request.getPath(),
-                    // Blocking methods and futures have no Reactor context, so they may belong to any request.
-                    () -> hasLocked.get() || isLockHeldByThread.getAsBoolean() || FutureCall.isAnyWorking());
+            DetachedRequest detached = new DetachedRequest(request);
+            Mono<Void> work = handler.handle(detached, response);
+            return (HttpMethod.GET.equals(request.getMethod()) ? work : uncancelled(work, request.getPath()))
+                    .doFinally(end -> {
+                        if (end == SignalType.CANCEL) {
+                            detached.clientHasLeft();
+                        }
+                    });
         };
+    }
+
+    private Mono<Void> uncancelled(Mono<Void> work, Object name) {
+        AtomicBoolean hasLocked = new AtomicBoolean();
+        // Blocking methods and futures have no Reactor context, so they may belong to any request.
+        Mono<Void> unlessLocked =
+                Mono.defer(() -> hasLocked.get() || isLockHeldByThread.getAsBoolean() || FutureCall.isAnyWorking()
+                        ? Mono.never()
+                        : Mono.empty());
+        return Uncancelled.of(
+                work.contextWrite(context -> context.put(LockedStream.HAS_LOCKED, hasLocked)), name, unlessLocked);
     }
 }

@@ -6,10 +6,12 @@ import static org.awaitility.Awaitility.await;
 import io.distributedlock.LockManager;
 import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
+import io.distributedlock.annotation.OnLoss;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -40,6 +42,20 @@ class CancelledWorkTests {
 
         public CompletableFuture<String> future(Mono<String> work) {
             return work.toFuture();
+        }
+
+        public CompletableFuture<String> plain(CompletableFuture<String> work) {
+            return work;
+        }
+
+        @DistributedLock(name = "batch", onLoss = OnLoss.INTERRUPT)
+        public Mono<String> interrupted(Mono<String> work) {
+            return work;
+        }
+
+        @DistributedLock(name = "order", onLoss = OnLoss.INTERRUPT)
+        public CompletableFuture<String> interruptedFuture(Supplier<CompletableFuture<String>> work) {
+            return work.get();
         }
     }
 
@@ -157,6 +173,36 @@ class CancelledWorkTests {
             call.cancel(true);
 
             assertThat(charge).isCancelled();
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void abandonedWorkIsStoppedWhenItLosesItsLock(Kind kind) {
+        inApplication(() -> {
+            CompletableFuture<String> call =
+                    kind == Kind.MONO ? payments.mono(work()).toFuture() : payments.plain(charge);
+            awaitCharge();
+            call.cancel(true);
+
+            Locking.lose("order", locks);
+
+            await().until(charge::isCancelled);
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void interruptStopsNestedWork(Kind kind) {
+        inApplication(() -> {
+            var _ = kind == Kind.MONO
+                    ? payments.interrupted(payments.mono(work())).toFuture()
+                    : payments.interruptedFuture(() -> payments.plain(charge));
+            awaitCharge();
+
+            Locking.lose(kind == Kind.MONO ? "batch" : "order", locks);
+
+            await().until(charge::isCancelled);
         });
     }
 

@@ -38,6 +38,11 @@ class FutureInTransactionTests {
             return done();
         }
 
+        @Transactional(propagation = Propagation.REQUIRES_NEW)
+        public CompletableFuture<String> recursive(Orders self, int depth) {
+            return depth == 0 ? done() : self.recursive(self, depth - 1);
+        }
+
         @Transactional(readOnly = true)
         public CompletableFuture<String> reading() {
             return done();
@@ -83,7 +88,12 @@ class FutureInTransactionTests {
     }
 
     @Test
-    void soItIsIfItsOwnTransactionBeginsOutsideTheLock() {
+    void methodWithANewTransactionMayCallItself() {
+        inApplication(() -> assertThat(orders.recursive(orders, 2)).succeedsWithin(SOON));
+    }
+
+    @Test
+    void methodWhoseOwnTransactionBeginsOutsideTheLockIsRefused() {
         Locking.application(TransactionsFirst.class, Orders.class)
                 .withBean(NoTransactions.class)
                 .run(context -> assertThatIllegalStateException()

@@ -2,8 +2,8 @@ package io.distributedlock.aop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.Locking;
+import io.distributedlock.annotation.DistributedLock;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -1,6 +1,11 @@
 package smoke;
 
 import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RestController;
+import reactor.core.publisher.Mono;
 import java.util.concurrent.CompletableFuture;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,8 +20,10 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -33,7 +40,7 @@ class DoubleClickTests {
 
     @EnableAutoConfiguration
     @EnableScheduling
-    @Import({Carts.class, Checkout.class, Checkout.Payments.class, SuspendingCheckout.class})
+    @Import({Carts.class, Checkout.class, Checkout.Payments.class, SuspendingCheckout.class, Notes.class})
     static class Application {}
 
     private static final ConditionFactory WAIT = await().atMost(Duration.ofMinutes(1));
@@ -104,6 +111,38 @@ class DoubleClickTests {
         WAIT.until(() -> locks.held().isEmpty());
     }
 
+    @Test
+    void bodyThatIsReadAfterTheDisconnectFailsInsteadOfBeingEmpty() throws IOException {
+        try (Socket first = send("POST /payThenRead", "note")) {
+            WAIT.until(() -> carts.charges(cart) == 1);
+            first.shutdownOutput();
+            assertThat(response(first)).isEmpty();
+        }
+        carts.reply(cart);
+
+        assertThat(shop.getBean(Notes.class).read())
+                .failsWithin(Duration.ofMinutes(1))
+                .withThrowableThat()
+                .withMessageContaining("The client has disconnected");
+    }
+
+    @RestController
+    record Notes(Checkout checkout, CompletableFuture<String> read) {
+
+        @Autowired
+        Notes(Checkout checkout) {
+            this(checkout, new CompletableFuture<>());
+        }
+
+        @PostMapping("/payThenRead/{cart}")
+        Mono<String> payThenRead(@PathVariable String cart, @RequestBody(required = false) Mono<String> note) {
+            return checkout.mono(cart)
+                    .then(note.defaultIfEmpty("nothing"))
+                    .doOnNext(read::complete)
+                    .doOnError(read::completeExceptionally);
+        }
+    }
+
     /** Returns when the server has closed its side too. */
     private void disconnectDuringTheCharge(String request) throws IOException {
         try (Socket first = send(request)) {
@@ -114,11 +153,15 @@ class DoubleClickTests {
     }
 
     private Socket send(String request) throws IOException {
+        return send(request, "");
+    }
+
+    private Socket send(String request, String body) throws IOException {
         int port = shop.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
         Socket socket = new Socket("127.0.0.1", port);
         socket.setSoTimeout(60_000);
-        String text = "%s/%s HTTP/1.1\r\nHost: shop\r\nConnection: close\r\nContent-Length: 0\r\n\r\n";
-        socket.getOutputStream().write(text.formatted(request, cart).getBytes(US_ASCII));
+        String text = "%s/%s HTTP/1.1\r\nHost: shop\r\nConnection: close\r\nContent-Length: %s\r\n\r\n%s";
+        socket.getOutputStream().write(text.formatted(request, cart, body.length(), body).getBytes(US_ASCII));
         return socket;
     }
 

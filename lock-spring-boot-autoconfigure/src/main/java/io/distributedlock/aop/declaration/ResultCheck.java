@@ -67,9 +67,11 @@ final class ResultCheck {
     }
 
     /** For a declared type that hides the work, such as {@code Object} or {@code ResponseEntity<?>}. */
+    @SuppressWarnings("ReferenceEquality")
     static void checkValue(Method locked, @Nullable Object value) {
         Object content = contentOf(value);
-        if (content != null && AsynchronousTypes.contain(content.getClass())) {
+        boolean isDone = HAS_WEBFLUX && content != value && content instanceof Fuseable.ScalarCallable; // Mono.just
+        if (content != null && !isDone && AsynchronousTypes.contain(content.getClass())) {
             throw new IllegalStateException(
                     "%s: it returned a %s, whose work would continue after the lock was released. %s."
                             .formatted(
@@ -84,7 +86,7 @@ final class ResultCheck {
             return response.getBody();
         }
         if (HAS_WEBFLUX && value instanceof EntityResponse<?> response) {
-            return response.entity() instanceof Fuseable.ScalarCallable ? null : response.entity(); // Mono.just is done
+            return response.entity();
         }
         return value;
     }
