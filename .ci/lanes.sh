@@ -176,7 +176,7 @@ lane_spring-boot() {
   full=$small,StarterTests,StoreTests,FeatureTests,TwoInstancesTests,JdbcSliceTests,WebMvcSliceTests,TestLocksTests
   full+=,RedissonSettingsTests,RollingMigrationTests,FromRedissonTests,MovedShopTests,UnusualBeansTests
   full+=,KafkaRecipeTests,JmsRecipeTests
-  full+=,ForeignPropertyTests,NextRequestTests,TomcatHolderTests,JettyHolderTests,DoubleClickTests,ReadmeTests
+  full+=,ForeignPropertyTests,NextRequestTests,TomcatHolderTests,JettyHolderTests,DoubleClickTests,ParallelCallsTests,ReadmeTests
   boot3=$full,AloneTests,CoroutineAloneTests,AlwaysLockedTests,CoroutineAlwaysLockedTests,DestroyedJobTests
   boot3+=,ShopOnH2Tests,OtherSetupTests,TenantTests,EnhancedEntityTests,HibernateLinksTests
   if $all; then aot=(-Paot); boot3+=,DifferentialTests; else aot=(); fi

@@ -10,7 +10,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.transaction.ReactiveTransactionManager;
+import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -79,6 +82,22 @@ class NestedTurnsTests {
         });
 
         assertThat(counter).hasValue(6);
+    }
+
+    @Test
+    @Tag("integrations")
+    void callsInOneReactiveTransactionDoNotWaitForItsCommit() {
+        Locking.application(Orders.class, ReactiveTransactionTests.Database.class)
+                .run(context -> {
+                    Orders orders = context.getBean(Orders.class);
+                    Mono<Integer> twice = orders.mono(this::increment).then(orders.mono(this::increment));
+
+                    orders.mono(() -> TransactionalOperator.create(context.getBean(ReactiveTransactionManager.class))
+                                    .transactional(twice))
+                            .block(SOON);
+                });
+
+        assertThat(counter).hasValue(2);
     }
 
     @Test
