@@ -14,6 +14,7 @@ import io.distributedlock.spi.support.Alarms;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.Lock;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -172,9 +173,13 @@ class TurnTests extends EngineFixture {
             }
         });
         blockInside(outer, lock, () -> {
-                    engine.asLock(order.name()).lock();
-                    engine.asLock(order.name()).unlock();
-                    return Thread.interrupted();
+                    Lock adapter = engine.asLock(order.name());
+                    adapter.lock();
+                    try {
+                        return Thread.interrupted();
+                    } finally {
+                        adapter.unlock();
+                    }
                 })
                 .interrupt();
         await().until(interrupted::isDone);

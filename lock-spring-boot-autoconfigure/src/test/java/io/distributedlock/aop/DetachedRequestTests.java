@@ -36,11 +36,11 @@ class DetachedRequestTests {
         Context context = tomcat.addContext("", null);
         Tomcat.addServlet(context, "flux", new TomcatHttpHandlerAdapter(new LockedRequests(() -> true).apply(upload)))
                 .setAsyncSupported(true);
-        context.addServletMappingDecoded("/", "flux");
+        context.addServletMapping("/", "flux");
         tomcat.start();
         try {
             try (Socket client = new Socket(
-                    InetAddress.getByName("127.0.0.1"), tomcat.getConnector().getLocalPort())) {
+                    InetAddress.ofLiteral("127.0.0.1"), tomcat.getConnector().getLocalPort())) {
                 client.getOutputStream()
                         .write("POST / HTTP/1.1\r\nHost: shop\r\nX-User: ann\r\nContent-Length: 9\r\n\r\nhalf"
                                 .getBytes(US_ASCII));

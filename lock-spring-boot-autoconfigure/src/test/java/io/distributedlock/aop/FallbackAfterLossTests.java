@@ -71,7 +71,7 @@ class FallbackAfterLossTests extends AbstractFallbackTests {
     void methodsTransactionRollsBackAlthoughTheFallbackSucceeds() {
         CompletableFuture<Lease> lease = new CompletableFuture<>();
         inApplication(() -> {
-            var unused = orders.placeUntilLost(() -> {
+            var _ = orders.placeUntilLost(() -> {
                 lease.complete(locks.currentAll().get(0));
                 return writeOnAnotherThread();
             });
@@ -96,7 +96,7 @@ class FallbackAfterLossTests extends AbstractFallbackTests {
             advice.fallback =
                     () -> CompletableFuture.completedFuture(hasItsOwnLock ? stock.audit(this::write) : write());
             mayCommit.complete(null);
-            var unused = orders.placeUntilLost(CompletableFuture::new);
+            var _ = orders.placeUntilLost(CompletableFuture::new);
             awaitReturnOfTheMethod();
 
             Locking.lose("orders", locks);
@@ -158,7 +158,7 @@ class FallbackAfterLossTests extends AbstractFallbackTests {
         inApplication(() -> {
             advice.fallback = () -> CompletableFuture.completedFuture(write());
             mayCommit.complete(null);
-            var unused = orders.placeUntilLost(() -> {
+            var _ = orders.placeUntilLost(() -> {
                 later.complete(new ContextPropagatingTaskDecorator().decorate(this::write));
                 return new CompletableFuture<>();
             });
@@ -198,7 +198,7 @@ class FallbackAfterLossTests extends AbstractFallbackTests {
         inApplication(() -> {
             CompletableFuture<String> call = stock.reserve(() -> work);
             await().until(() -> work.getNumberOfDependents() > 0);
-            var unused = call.exceptionally(failure -> stock.reserveLater(this::write));
+            var _ = call.exceptionally(failure -> stock.reserveLater(this::write));
 
             Locking.lose("orders", locks);
 
