@@ -22,8 +22,6 @@ import org.junit.jupiter.api.Test;
 /** Calls that reenter one exclusive lease run one after another. */
 class TurnTests extends EngineFixture {
 
-    private final LockRequest stock = LockRequest.of("stock");
-
     private LockCall start(LockRequest... requests) {
         LockCall call = engine.startCall(List.of(requests));
         time.pass(ZERO);
@@ -144,16 +142,15 @@ class TurnTests extends EngineFixture {
     }
 
     @Test
-    void callWaitsForABlockingSiblingThatBeganBeforeIt() {
+    void threadDoesNotWaitForTheCallsThatItHasStarted() {
         try (var _ = engine.acquire(order)) {
-            LockCall elsewhere = start(stock);
-            LockCall call;
+            LockCall background = start(order);
+            LockCall second;
             try (var _ = engine.acquire(order)) {
-                call = inside(elsewhere, order);
-                assertThat(call.granted()).isNotDone();
+                second = start(order);
             }
-            time.pass(ZERO);
-            end(call, elsewhere);
+            assertThat(second.granted()).isNotDone();
+            end(background, second);
         }
     }
 

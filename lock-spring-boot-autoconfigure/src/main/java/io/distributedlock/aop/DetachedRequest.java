@@ -1,5 +1,7 @@
 package io.distributedlock.aop;
 
+import java.io.EOFException;
+import java.util.ArrayList;
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.server.reactive.ServerHttpRequest;
@@ -26,7 +28,7 @@ final class DetachedRequest extends ServerHttpRequestDecorator {
     /** Spring 6 has no {@code HttpHeaders.copyOf}. */
     private static HttpHeaders copyOf(HttpHeaders live) {
         HttpHeaders copy = new HttpHeaders();
-        live.forEach(copy::addAll);
+        live.forEach((name, values) -> copy.put(name, new ArrayList<>(values)));
         return HttpHeaders.readOnlyHttpHeaders(copy);
     }
 
@@ -41,9 +43,9 @@ final class DetachedRequest extends ServerHttpRequestDecorator {
         return super.getBody().takeUntilOther(disconnect.asMono());
     }
 
-    /** The exception is unchecked, so that {@code @Transactional} rolls back. */
+    /** The exception is unchecked, so that {@code @Transactional} rolls back. By its cause, Spring logs no error. */
     void clientHasLeft() {
-        var _ = disconnect.tryEmitError(
-                new IllegalStateException("The client has disconnected before the body of its request was read"));
+        var _ = disconnect.tryEmitError(new IllegalStateException(
+                "The client has disconnected before the body of its request was read", new EOFException()));
     }
 }

@@ -48,6 +48,11 @@ class CancelledWorkTests {
             return work;
         }
 
+        @DistributedLock(name = "order", onLoss = OnLoss.IGNORE)
+        public Mono<String> ignoring(Mono<String> work) {
+            return work;
+        }
+
         @DistributedLock(name = "batch", onLoss = OnLoss.INTERRUPT)
         public Mono<String> interrupted(Mono<String> work) {
             return work;
@@ -203,6 +208,21 @@ class CancelledWorkTests {
             Locking.lose(kind == Kind.MONO ? "batch" : "order", locks);
 
             await().until(charge::isCancelled);
+        });
+    }
+
+    @Test
+    void abandonedWorkThatIgnoresALossGoesOn() {
+        inApplication(() -> {
+            CompletableFuture<String> call = payments.ignoring(work()).toFuture();
+            awaitCharge();
+            Locking.lose("order", locks);
+            await().until(() -> locks.held().isEmpty());
+
+            call.cancel(true);
+            charge.complete("charged");
+
+            assertThat(isRecordedUnderTheLock).containsExactly(false);
         });
     }
 

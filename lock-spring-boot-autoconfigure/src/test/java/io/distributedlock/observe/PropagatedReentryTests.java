@@ -91,6 +91,18 @@ class PropagatedReentryTests {
     }
 
     @Test
+    void taskDoesNotWaitForTheNestedBlockingCallThatHasStartedIt() {
+        application.run(context -> {
+            Orders orders = context.getBean(Orders.class);
+            Supplier<CompletableFuture<?>> task = () -> task(orders, () -> "done");
+
+            assertThat(orders.future(() -> CompletableFuture.completedFuture(orders.blocking(task))))
+                    .succeedsWithin(30, SECONDS)
+                    .isNull();
+        });
+    }
+
+    @Test
     void taskOfABlockingMethodDoesNotReenter() {
         application.run(context -> {
             Orders orders = context.getBean(Orders.class);
