@@ -10,6 +10,7 @@ import io.distributedlock.LockCall;
 import io.distributedlock.LockInterruptedException;
 import io.distributedlock.LockLostException;
 import io.distributedlock.LockRequest;
+import io.distributedlock.internal.lease.EngineWiring;
 import io.distributedlock.spi.support.Alarms;
 import java.lang.ref.WeakReference;
 import java.util.List;
@@ -151,6 +152,23 @@ class TurnTests extends EngineFixture {
             }
             assertThat(second.granted()).isNotDone();
             end(background, second);
+        }
+    }
+
+    @Test
+    void workOfABlockingCallGetsItsTurnButNotItsHandle() {
+        LockCall outer = start(order);
+        LockCall propagated;
+        try (var _ = outer.enter();
+                var _ = engine.acquire(order)) {
+            propagated = ((EngineWiring.Propagated) outer).fromThisThread();
+            end(inside(propagated, order));
+            try (var _ = propagated.enter()) {
+                assertThat(engine.current(order.name()))
+                        .containsSame(outer.granted().join().leases().getFirst());
+                end(outer);
+                assertThat(engine.current(order.name())).isEmpty();
+            }
         }
     }
 

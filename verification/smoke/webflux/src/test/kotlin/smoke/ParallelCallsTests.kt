@@ -11,6 +11,7 @@ import kotlinx.coroutines.flow.asFlow
 import kotlinx.coroutines.launch
 import kotlinx.coroutines.reactor.awaitSingleOrNull
 import kotlinx.coroutines.runBlocking
+import kotlinx.coroutines.withContext
 import kotlinx.coroutines.withTimeout
 import org.assertj.core.api.Assertions.assertThat
 import org.junit.jupiter.api.Test
@@ -37,6 +38,8 @@ internal class ParallelCallsTests(@param:Autowired private val stock: Stock) {
     @DistributedLock("stock", waitTime = "0")
     open class Stock {
         open suspend fun locked(work: suspend () -> Unit) = work()
+
+        open fun blocking(work: () -> Unit) = work()
 
         open fun mono(work: Mono<Int>): Mono<Int> = work
 
@@ -66,6 +69,11 @@ internal class ParallelCallsTests(@param:Autowired private val stock: Stock) {
     fun monosLoseNoUpdate() = assertSells(8) {
         val sale = Mono.fromSupplier(sold::get).delayElement(Duration.ofMillis(5)).doOnNext { sold.set(it + 1) }
         Flux.range(0, 8).flatMap { stock.mono(sale) }.then().awaitSingleOrNull()
+    }
+
+    @Test
+    fun callsInsideABlockingCallDoNotWaitForIt() = assertSells(2) {
+        withContext(Dispatchers.IO) { stock.blocking { runBlocking { repeat(2) { sell() } } } }
     }
 
     @Test
