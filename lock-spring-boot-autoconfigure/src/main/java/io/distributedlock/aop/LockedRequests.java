@@ -2,14 +2,14 @@ package io.distributedlock.aop;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.server.reactive.HttpHandler;
-import org.springframework.http.server.reactive.HttpHandlerDecoratorFactory;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.SignalType;
 
 /** Keeps a client's disconnect from cancelling a WebFlux request that may write, if it uses a lock (ADR 0049). */
-public final class LockedRequests implements HttpHandlerDecoratorFactory {
+public final class LockedRequests implements BeanPostProcessor {
 
     private final BooleanSupplier isLockHeldByThread;
 
@@ -18,8 +18,13 @@ public final class LockedRequests implements HttpHandlerDecoratorFactory {
         this.isLockHeldByThread = isLockHeldByThread;
     }
 
+    /** An {@code HttpHandlerDecoratorFactory} is a {@code Function} bean, which Spring Cloud Function would find. */
     @Override
-    public HttpHandler apply(HttpHandler handler) {
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        return bean instanceof HttpHandler handler ? around(handler) : bean;
+    }
+
+    HttpHandler around(HttpHandler handler) {
         return (request, response) -> {
             DetachedRequest detached = new DetachedRequest(request);
             Mono<Void> work = handler.handle(detached, response);

@@ -34,7 +34,7 @@ class DetachedRequestTests {
         tomcat.setPort(0);
         tomcat.getConnector().setProperty("address", "127.0.0.1");
         Context context = tomcat.addContext("", null);
-        Tomcat.addServlet(context, "flux", new TomcatHttpHandlerAdapter(new LockedRequests(() -> true).apply(upload)))
+        Tomcat.addServlet(context, "flux", new TomcatHttpHandlerAdapter(new LockedRequests(() -> true).around(upload)))
                 .setAsyncSupported(true);
         context.addServletMapping("/", "flux");
         tomcat.start();
