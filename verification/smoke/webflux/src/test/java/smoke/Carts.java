@@ -1,7 +1,5 @@
 package smoke;
 
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.ExecutionException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +7,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** The shop's records, and a payment provider that charges at once, but replies only when the test lets it. */
 class Carts {

@@ -1,19 +1,18 @@
 package smoke;
 
-import reactor.core.scheduler.Scheduler;
-import reactor.core.publisher.Flux;
-import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.scheduling.annotation.Scheduled;
-import io.distributedlock.annotation.ScheduledLock;
-import io.distributedlock.LockRequest;
 import io.distributedlock.LockManager;
-import java.time.Duration;
+import io.distributedlock.LockRequest;
 import io.distributedlock.annotation.DistributedLock;
+import io.distributedlock.annotation.ScheduledLock;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
 /** One payment in each style of method: check, charge, record. */
