@@ -2,12 +2,15 @@ package io.distributedlock.observe;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.LockNotAcquiredException;
 import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -17,6 +20,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.task.TaskExecutionAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.task.TaskDecorator;
 import org.springframework.core.task.support.ContextPropagatingTaskDecorator;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
@@ -24,9 +28,16 @@ import org.springframework.scheduling.annotation.EnableAsync;
 /** What the guide says about {@code @Async} tasks that a locked method starts with its context. */
 class PropagatedReentryTests {
 
+    private final Set<Thread> taskThreads = ConcurrentHashMap.newKeySet();
+
     private final ApplicationContextRunner application = Locking.application(Tasks.class, Orders.class)
             .withConfiguration(AutoConfigurations.of(TaskExecutionAutoConfiguration.class))
-            .withBean(ContextPropagatingTaskDecorator.class);
+            .withBean(
+                    TaskDecorator.class,
+                    () -> task -> new ContextPropagatingTaskDecorator().decorate(() -> {
+                        taskThreads.add(Thread.currentThread());
+                        task.run();
+                    }));
 
     @Configuration(proxyBeanMethods = false)
     @EnableAsync
@@ -64,17 +75,24 @@ class PropagatedReentryTests {
         application.run(context -> {
             Orders orders = context.getBean(Orders.class);
             AtomicInteger counter = new AtomicInteger();
+            CompletableFuture<Void> mayWrite = new CompletableFuture<>();
             Callable<Object> increment = () -> {
                 int read = counter.get();
-                Thread.sleep(20); // lets an overlap show
+                mayWrite.join();
                 return counter.getAndSet(read + 1);
             };
 
-            assertThat(orders.future(() -> CompletableFuture.allOf(Stream.generate(() -> task(orders, increment))
-                            .limit(4)
-                            .toArray(CompletableFuture[]::new))))
-                    .succeedsWithin(30, SECONDS);
+            CompletableFuture<?> all = orders.future(() -> CompletableFuture.allOf(
+                    Stream.generate(() -> task(orders, increment)).limit(4).toArray(CompletableFuture[]::new)));
+            // Each task has now read the counter, or waits for its turn.
+            await().atMost(30, SECONDS)
+                    .until(() -> taskThreads.stream()
+                                    .filter(thread -> thread.getState() == Thread.State.WAITING)
+                                    .count()
+                            == 4);
+            mayWrite.complete(null);
 
+            assertThat(all).succeedsWithin(30, SECONDS);
             assertThat(counter).hasValue(4);
         });
     }
