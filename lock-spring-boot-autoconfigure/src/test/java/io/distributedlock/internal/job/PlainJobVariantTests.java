@@ -12,6 +12,7 @@ import io.distributedlock.annotation.ScheduledLock;
 import io.distributedlock.engine.LockEngine;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.aspectj.lang.ProceedingJoinPoint;
 import org.aspectj.lang.annotation.Around;
 import org.aspectj.lang.annotation.Aspect;
@@ -20,6 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.MDC;
 import org.springframework.context.ApplicationContext;
+import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.core.ReactiveTypeDescriptor;
 import org.springframework.core.annotation.Order;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.config.ScheduledTask;
@@ -151,6 +154,33 @@ class PlainJobVariantTests extends TwoInstancesFixture {
 
                 await().untilAsserted(() -> assertThat(seen.all).containsExactly("fallback"));
             }
+        });
+    }
+
+    /** A reactive type whose empty value never completes, as that of Mutiny's {@code Uni} in Spring 6. */
+    record Pending(Mono<?> work) {}
+
+    static class ReturningPending extends Recording {
+        @Scheduled(fixedDelayString = "1h")
+        @ScheduledLock("job")
+        public Pending run() {
+            return new Pending(Mono.fromRunnable(() -> seen.all.add("run")));
+        }
+    }
+
+    @Test
+    void skipDoesNotWaitForTheEmptyValueOfAReactiveType() {
+        ReactiveAdapterRegistry.getSharedInstance()
+                .registerReactiveType(
+                        ReactiveTypeDescriptor.singleOptionalValue(Pending.class, () -> new Pending(Mono.never())),
+                        pending -> ((Pending) pending).work(),
+                        stream -> new Pending(Mono.from(stream)));
+        application(ReturningPending.class).run(application -> {
+            try (var _ = Locking.anotherHolderOf("job", application.getBean(LockManager.class))) {
+                assertThat(CompletableFuture.runAsync(() -> fireAt(DUE, application)))
+                        .succeedsWithin(Duration.ofSeconds(30));
+            }
+            assertThat(seen.all).isEmpty();
         });
     }
 
