@@ -1,15 +1,22 @@
 package io.distributedlock.aop;
 
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.http.HttpMethod;
+import org.springframework.http.server.reactive.ContextPathCompositeHandler;
 import org.springframework.http.server.reactive.HttpHandler;
+import org.springframework.web.server.adapter.HttpWebHandlerAdapter;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.SignalType;
 
 /** Keeps a client's disconnect from cancelling a WebFlux request that may write, if it uses a lock (ADR 0049). */
 public final class LockedRequests implements BeanPostProcessor {
+
+    /** An application's own handler is not replaced: it would lose its class, listeners and lifecycle. */
+    private static final Set<Class<?>> SPRING_HANDLERS =
+            Set.of(HttpWebHandlerAdapter.class, ContextPathCompositeHandler.class);
 
     private final BooleanSupplier isLockHeldByThread;
 
@@ -21,7 +28,7 @@ public final class LockedRequests implements BeanPostProcessor {
     /** An {@code HttpHandlerDecoratorFactory} is a {@code Function} bean, which Spring Cloud Function would find. */
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
-        return bean instanceof HttpHandler handler ? around(handler) : bean;
+        return SPRING_HANDLERS.contains(bean.getClass()) ? around((HttpHandler) bean) : bean;
     }
 
     HttpHandler around(HttpHandler handler) {
