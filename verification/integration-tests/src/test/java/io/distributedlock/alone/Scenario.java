@@ -114,6 +114,13 @@ record Scenario(
         return ending.hangs() || ending == Ending.FIRST_ONLY;
     }
 
+    /** Whether a failed commit ends the call while its work goes on. The caller then does not wait for the release. */
+    boolean failsBeforeItsFuture() {
+        return kind == Kind.FUTURE
+                && declared.isTransactional()
+                && (ending == Ending.BEFORE_COMMIT_FAILS || ending == Ending.AFTER_COMMIT_FAILS);
+    }
+
     /** Whether the library lets a stream finish whose subscriber has cancelled. */
     boolean outlastsCancellation() {
         return ending.hangs()
