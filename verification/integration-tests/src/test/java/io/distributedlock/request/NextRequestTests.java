@@ -125,7 +125,8 @@ class NextRequestTests {
         server.inRequest(() -> leaveOpen(Way.AS_LOCK, locks));
 
         assertThat(server.inNextRequest(() -> catchThrowable(locks.asLock(name)::unlock)))
-                .isInstanceOf(IllegalMonitorStateException.class);
+                .isInstanceOf(IllegalMonitorStateException.class)
+                .hasMessageContaining("A later request cannot unlock it");
         assertThat(open).singleElement().matches(Lease::isHeld);
     }
 
