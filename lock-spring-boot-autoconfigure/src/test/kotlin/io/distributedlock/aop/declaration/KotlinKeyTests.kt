@@ -3,13 +3,9 @@ package io.distributedlock.aop.declaration
 import io.distributedlock.Locking
 import io.distributedlock.annotation.DistributedLock
 import org.junit.jupiter.api.Tag
-import org.junit.jupiter.api.parallel.Isolated
 import org.assertj.core.api.Assertions.assertThat
 import org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import org.junit.jupiter.api.Test
-import org.junit.jupiter.api.extension.ExtendWith
-import org.springframework.boot.test.system.CapturedOutput
-import org.springframework.boot.test.system.OutputCaptureExtension
 
 @JvmInline
 value class OrderId(val value: Long)
@@ -23,7 +19,6 @@ value class Batch(val orders: List<OrderId>)
 data class Order(val id: OrderId, val customer: String)
 
 /** Kotlin boxes value classes only in some contexts. The lock is the same in all of them. */
-@Isolated
 @Tag("integrations")
 class KotlinKeyTests {
 
@@ -100,12 +95,11 @@ class KotlinKeyTests {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension::class)
-    fun `a data class as a key gets a warning in its first call`(output: CapturedOutput) {
+    fun `a data class with an ID is refused as a key`() {
         Locking.application(Customers::class.java).run {
-            it.getBean(Customers::class.java).remind(Order(OrderId(7), "a"))
-            assertThat(output).containsOnlyOnce("Customers.remind(Order) contains all fields of Order")
-                .contains("'#{#order.id}'")
+            assertThatIllegalArgumentException()
+                .isThrownBy { it.getBean(Customers::class.java).remind(Order(OrderId(7), "a")) }
+                .withMessageContaining("'#{#order.id}'")
         }
     }
 }
