@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 import org.mockito.Mockito;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** Recognizes beans that a test has replaced with {@code @MockitoBean} or {@code @MockitoSpyBean}. */
@@ -13,10 +14,26 @@ public final class MockedBeans {
     private static final String OVERRIDES =
             "org.springframework.test.context.bean.override.internalBeanOverrideRegistry";
 
+    /** Spring's test framework registers this bean in each context that it starts. */
+    private static final String TEST =
+            "org.springframework.test.context.support.internalDynamicPropertyRegistrarBeanInitializer";
+
     private final boolean canExist;
+    private final boolean isInTest;
 
     public MockedBeans(BeanFactory beanFactory) {
         this.canExist = beanFactory.containsBean(OVERRIDES);
+        this.isInTest = beanFactory.containsBean(TEST);
+    }
+
+    boolean isInTest() {
+        return isInTest;
+    }
+
+    /** Whether an object is a mock or spy, even one that a test has created itself. This initializes Mockito. */
+    static boolean isFromMockito(Object bean) {
+        return ClassUtils.isPresent("org.mockito.Mockito", MockedBeans.class.getClassLoader())
+                && Mockito.mockingDetails(bean).isMock();
     }
 
     /** Whether a bean only does what a test has stubbed. A spy is not a mock here: it calls the real methods. */

@@ -285,6 +285,19 @@ class AheadOfTimeTests {
                 .hasMessageContaining("processed ahead of time with lock.backend=memory");
     }
 
+    static class Checkout extends Job {
+
+        public void runNow() {
+            run();
+        }
+    }
+
+    @Test
+    void processingRefusesSelfInvocation() {
+        assertThatThrownBy(() -> process(new InMemoryGeneratedFiles(), "memory", Checkout.class))
+                .hasMessageContaining("Checkout.runNow() calls it on 'this'");
+    }
+
     @Test
     void beansForEtcdCanBeGenerated() {
         assertThat(process(new InMemoryGeneratedFiles(), "etcd")).isNotNull();

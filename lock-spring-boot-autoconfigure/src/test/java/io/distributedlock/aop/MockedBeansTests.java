@@ -33,6 +33,7 @@ import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfigu
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.test.context.TestPropertySource;
+import org.springframework.test.context.bean.override.convention.TestBean;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 import org.springframework.test.context.bean.override.mockito.MockitoSpyBean;
 import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
@@ -113,6 +114,27 @@ class MockedBeansTests {
         given(fence.joinsTransaction()).willReturn(true);
         assertThat(real.correct()).containsExactly("c");
         verify(fence).enter(endsWith("c"), any(Lease.class));
+    }
+
+    @Nested
+    class WithFake {
+
+        @TestBean
+        Other fake;
+
+        static Other fake() {
+            return new Other() {
+                @Override
+                public List<String> run() {
+                    return List.of("fake");
+                }
+            };
+        }
+
+        @Test
+        void fakeNeedsNoProxy() {
+            assertThat(fake.run()).containsExactly("fake");
+        }
     }
 
     @Nested

@@ -8,24 +8,17 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.batch.core.annotation.BeforeJob;
 import org.springframework.batch.core.job.JobExecution;
 import org.springframework.batch.core.job.JobInstance;
 import org.springframework.batch.core.job.parameters.JobParameters;
 import org.springframework.batch.core.listener.JobExecutionListener;
 import org.springframework.batch.core.listener.JobListenerFactoryBean;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** Spring Batch takes an annotated listener out of its proxy. */
 @Tag("integrations")
-@Isolated("captures the output of the JVM")
-@ExtendWith(OutputCaptureExtension.class)
 class BatchListenerTests {
 
-    private static final String WARNING = "runs without its lock when Spring Batch calls it";
     private static final List<String> seen = new ArrayList<>();
 
     public static class Annotated extends Locking.LockProbe {
@@ -55,14 +48,14 @@ class BatchListenerTests {
     }
 
     @Test
-    void annotatedListenerRunsUnlockedAndIsReported(CapturedOutput log) {
-        assertThat(locksBeforeAJob(Annotated.class)).isEmpty();
-        assertThat(log).containsOnlyOnce("Annotated.prepare(JobExecution) " + WARNING);
+    void annotatedListenerIsRefused() {
+        Locking.application(Annotated.class)
+                .run(context -> assertThat(StartupFailure.descriptionOf(context))
+                        .contains("Annotated.prepare(JobExecution) cannot work: Spring Batch calls"));
     }
 
     @Test
-    void listenerThatImplementsTheInterfaceIsLocked(CapturedOutput log) {
+    void listenerThatImplementsTheInterfaceIsLocked() {
         assertThat(locksBeforeAJob(Implementing.class)).containsExactly("import");
-        assertThat(log).doesNotContain(WARNING);
     }
 }

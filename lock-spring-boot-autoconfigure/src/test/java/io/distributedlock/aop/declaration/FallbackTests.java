@@ -15,12 +15,7 @@ import io.distributedlock.aop.declaration.elsewhere.Elsewhere;
 import java.io.IOException;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.ResourceLock;
-import org.junit.jupiter.api.parallel.Resources;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.ResolvableType;
 
 class FallbackTests {
@@ -137,9 +132,7 @@ class FallbackTests {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    @ResourceLock(Resources.GLOBAL)
-    void behindAJdkProxyAFallbackKeepsItsOwnLockOrWarns(CapturedOutput log) {
+    void behindAJdkProxyAFallbackKeepsItsOwnLockOrTheCallThrows() {
         Locking.application(LockedOrders.class)
                 .withPropertyValues("spring.aop.proxy-target-class=false")
                 .run(context -> {
@@ -149,10 +142,11 @@ class FallbackTests {
                     Lease other = Locking.anotherHolderOf("a", context.getBean(LockManager.class));
                     try (other) {
                         assertThat(orders.place(7L)).isEqualTo("[a, queue]");
-                        assertThat(log).doesNotContain("without its own lock");
 
-                        assertThat(orders.cancel(7L)).isEqualTo("[a]").isEqualTo(orders.cancel(7L));
-                        assertThat(log).containsOnlyOnce("notInTheInterface(Long) runs without its own lock");
+                        assertThatIllegalStateException()
+                                .isThrownBy(() -> orders.cancel(7L))
+                                .withMessageContainingAll("notInTheInterface(Long)", "Add it to the bean's interface")
+                                .withCauseInstanceOf(LockNotAcquiredException.class);
                     }
                 });
     }

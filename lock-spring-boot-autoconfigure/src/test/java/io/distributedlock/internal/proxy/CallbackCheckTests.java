@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.distributedlock.LockRequest;
 import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
+import io.distributedlock.aop.declaration.StartupFailure;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -17,6 +18,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Scope;
 
 /** Spring calls init and destroy methods on the bean itself. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -44,14 +46,6 @@ class CallbackCheckTests {
         }
     }
 
-    @Test
-    void lockedInitMethodCausesAWarning(CapturedOutput output) {
-        Locking.application(WithInitMethod.class)
-                .run(application -> assertThat(application).hasNotFailed());
-
-        assertThat(output).containsPattern("Migration.* runs without its lock .* init method");
-    }
-
     @DistributedLock("schema")
     static class LockedClass implements InitializingBean {
 
@@ -74,11 +68,41 @@ class CallbackCheckTests {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {Initializing.class, LockedClass.class, Disposable.class, Closeable.class})
-    void lockedCallbacksCauseAWarning(Class<?> bean, CapturedOutput output) {
-        Locking.application(bean).run(application -> assertThat(application).hasNotFailed());
+    @ValueSource(
+            classes = {WithInitMethod.class, Initializing.class, Disposable.class, Closeable.class, LockedStop.class})
+    void callbackWithItsOwnAnnotationIsRefused(Class<?> bean) {
+        Locking.application(bean)
+                .run(application -> assertThat(StartupFailure.descriptionOf(application))
+                        .containsPattern("cannot work: the container calls the bean's (init|destroy|stop) method"));
+    }
 
-        assertThat(output).containsPattern(bean.getSimpleName() + ".* runs without its lock when the container calls");
+    @Test
+    void lockOnTheClassCausesAWarning(CapturedOutput output) {
+        Locking.application(LockedClass.class)
+                .run(application -> assertThat(application).hasNotFailed());
+
+        assertThat(output).containsPattern("LockedClass.* runs without its lock when the container calls");
+    }
+
+    static class NeverDestroyed {
+
+        @Bean(destroyMethod = "")
+        Closeable singleton() {
+            return new Closeable();
+        }
+
+        @Bean
+        @Scope("prototype")
+        Closeable prototype() {
+            return new Closeable();
+        }
+    }
+
+    @Test
+    void closeThatTheContainerNeverCallsMayBeLocked() {
+        Locking.application(NeverDestroyed.class)
+                .run(application ->
+                        assertThat(application.getBeansOfType(Closeable.class)).hasSize(2));
     }
 
     abstract static class Service extends Locking.LockProbe implements SmartLifecycle {
@@ -131,26 +155,26 @@ class CallbackCheckTests {
     }
 
     @Test
-    void adviceForADestroyMethodLocksWhileTheContextCloses(CapturedOutput output) {
-        Locking.application(Disposable.class, StopWithLock.class).run(application -> {
+    void adviceForADestroyMethodLocksWhileTheContextCloses() {
+        Locking.application(Disposable.class)
+                .run(application -> assertThat(application)
+                        .getFailure()
+                        .hasMessageContaining("stop() of a SmartLifecycle with the default phase"));
+        Locking.application(StopWithLock.class).run(application -> {
             Service service = application.getBean(Service.class);
             application.close();
 
-            assertThat(output).containsPattern("destroy method.*stop\\(\\) of a SmartLifecycle with the default phase");
             assertThat(service.heldInStop()).containsExactly("service");
         });
     }
 
-    @ParameterizedTest
-    @ValueSource(classes = {LockedStop.class, LockedCallbackStop.class, StopWithLock.class})
-    void stopOfALifecycleIsLockedOrReported(Class<? extends Service> type, CapturedOutput output) {
-        Locking.application(type).run(application -> {
-            Service service = application.getBean(type);
+    @Test
+    void stopThatSpringCallsThroughTheProxyIsLocked() {
+        Locking.application(LockedCallbackStop.class).run(application -> {
+            Service service = application.getBean(Service.class);
             application.stop();
 
-            boolean isLocked = type != LockedStop.class;
-            assertThat(service.heldInStop()).isEqualTo(isLocked ? List.of("service") : List.of());
-            assertThat(output.getAll().contains("as the bean's stop method")).isEqualTo(!isLocked);
+            assertThat(service.heldInStop()).containsExactly("service");
         });
     }
 }
