@@ -72,12 +72,12 @@ class EarlyBeansTests {
     }
 
     @Validated
+    @DistributedLock("schema")
     static class Ledger extends Locking.LockProbe implements InitializingBean {
         @Autowired
         DataSource database;
 
         @Override
-        @DistributedLock("schema")
         public void afterPropertiesSet() {
             new JdbcTemplate(database).execute("create table entry (id int)");
         }

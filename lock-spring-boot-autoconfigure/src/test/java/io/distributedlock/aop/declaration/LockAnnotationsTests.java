@@ -200,7 +200,7 @@ class LockAnnotationsTests {
         @DistributedLock("interface:#{#what}")
         List<String> work(String what);
 
-        @DistributedLock("default")
+        @DistributedLock("interface:#{'default'}")
         default List<String> more() {
             return work("more");
         }
@@ -236,7 +236,7 @@ class LockAnnotationsTests {
     @Test
     void annotationOnAnInterfaceApplies() {
         assertThat(locksOf(JobBean.class, bean -> bean.work("x"))).containsExactly("interface:x");
-        assertThat(locksOf(JobBean.class, Job::more)).containsExactly("default");
+        assertThat(locksOf(JobBean.class, Job::more)).containsExactly("interface:default");
         assertThat(locksOf(TaskBean.class, bean -> bean.work("x"))).containsExactly("interface");
         assertThat(locksOf(LateJob.class, bean -> bean.work("x"))).containsExactly("interface:x");
     }
