@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
+import org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -54,24 +55,49 @@ class RedisAddressWarningTests {
                 "spring.redis.cluster.nodes[0]=cache.invalid:6379"
             })
     void serverUnderThePrefixOfBoot2FailsOnlyAnApplicationWithoutAnyOther(String property, CapturedOutput output) {
-        alone.withPropertyValues(property, "lock.redis.url=" + redis.uri())
-                .run(context -> assertThat(context).hasNotFailed());
-        withSpringData
-                .withPropertyValues(property, "spring.data.redis.url=" + redis.uri())
-                .run(context -> assertThat(context).hasNotFailed());
-        assertThat(output).doesNotContain(IGNORED);
+        for (ApplicationContextRunner application : List.of(alone, withSpringData)) {
+            ApplicationContextRunner stale = application.withPropertyValues(property);
+            stale.run(context -> assertThat(context)
+                    .getFailure()
+                    .rootCause()
+                    .hasMessageStartingWith(property.substring(0, property.indexOf('=')) + " names a server")
+                    .hasMessageContaining(IGNORED)
+                    .hasMessageContaining("Set lock.redis.url, or use spring.data.redis.*")
+                    .hasMessageNotContaining("secret"));
 
-        withSpringData
-                .withPropertyValues(property)
-                .run(context -> assertThat(context).hasNotFailed());
-        assertThat(output).containsOnlyOnce(IGNORED);
+            assertUsesOurServer(stale.withPropertyValues("lock.redis.url=" + redis.uri()));
+            assertUsesOurServer(stale.withUserConfiguration(Marked.class));
+        }
+        assertUsesOurServer(withSpringData.withPropertyValues(property, "spring.data.redis.url=" + redis.uri()));
+        assertThat(output).doesNotContain("so the locks use localhost");
+    }
 
-        alone.withPropertyValues(property)
-                .run(context -> assertThat(context)
-                        .getFailure()
-                        .hasMessageContaining(IGNORED)
-                        .hasMessageContaining("Set lock.redis.url")
-                        .hasMessageNotContaining("secret"));
+    private static void assertUsesOurServer(ApplicationContextRunner application) {
+        application.run(context ->
+                assertThat(context.getBean(LockBackend.class).description()).doesNotContain("localhost:6379"));
+    }
+
+    @Test
+    void refusalNamesTheServer() {
+        withSpringData
+                .withPropertyValues("spring.redis.host=cache.invalid")
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("(cache.invalid)"));
+    }
+
+    @Test
+    void factoryThatIsConfiguredInAnotherWayMakesThePrefixOfBoot2Harmless() {
+        ApplicationContextRunner stale = withSpringData.withPropertyValues("spring.redis.host=cache.invalid");
+
+        stale.withPropertyValues("spring.data.redis.host=localhost")
+                .run(context -> assertThat(context).hasNotFailed());
+        assertUsesOurServer(stale.withBean(DataRedisConnectionDetails.class, () -> new DataRedisConnectionDetails() {
+            @Override
+            public Standalone getStandalone() {
+                return Standalone.of("details.invalid", 6379);
+            }
+        }));
+        assertUsesOurServer(stale.withBean(
+                LettuceConnectionFactory.class, () -> new LettuceConnectionFactory("cache.invalid", 6379)));
     }
 
     @ParameterizedTest
@@ -79,11 +105,20 @@ class RedisAddressWarningTests {
             strings = {
                 "spring.redis.host=localhost",
                 "spring.redis.host=127.0.0.1",
+                "spring.redis.host=LocalHost.",
+                "spring.redis.host=0.0.0.0",
+                "spring.redis.host=::1",
+                "spring.redis.host=0:0:0:0:0:0:0:1",
                 "spring.redis.port=6379",
                 "spring.redis.url=redis://localhost:6379/0",
                 "spring.redis.timeout=2s"
             })
     void localhostUnderThePrefixOfBoot2CausesAWarning(String property, CapturedOutput output) {
+        withSpringData
+                .withPropertyValues(property)
+                .run(context -> assertThat(context).hasNotFailed());
+        assertThat(output).doesNotContain(IGNORED);
+
         alone.withPropertyValues(property).run(context -> assertThat(context).hasNotFailed());
 
         assertThat(output).containsOnlyOnce(IGNORED);
@@ -95,6 +130,9 @@ class RedisAddressWarningTests {
                 "spring.redis=",
                 "spring.redis=cache.invalid",
                 "spring.redis.cluster=false",
+                "spring.redis.cluster.nodes=",
+                "spring.redis.cluster.max-redirects=3",
+                "spring.redis.sentinel.master=${VARIABLE_THAT_IS_NOT_SET:}",
                 "spring.redis.host=${spring.redis.host:}",
                 "spring.redis.password=${spring.redis.password:}"
             })

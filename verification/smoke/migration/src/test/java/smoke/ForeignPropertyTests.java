@@ -59,7 +59,7 @@ class ForeignPropertyTests {
     @ParameterizedTest
     @CsvSource({
         "redis, SPRING_REDIS_HOST, spring.redis.host names a server",
-        "redis, SPRING_REDIS_SENTINEL_MASTER, spring.redis.sentinel names a server",
+        "redis, SPRING_REDIS_SENTINEL_MASTER, spring.redis.sentinel.master names a server",
         "redis, SPRING_DATA_REDIS_HOST, spring.data.redis.* is set",
         "redis, spring.data.redis.host=${spring.data.redis.host:}, spring.data.redis.* is set",
         "zookeeper, SPRING_CLOUD_ZOOKEEPER_CONNECT_STRING, spring.cloud.zookeeper.* is set"

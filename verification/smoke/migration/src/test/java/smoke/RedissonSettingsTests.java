@@ -12,6 +12,7 @@ import io.distributedlock.autoconfigure.LockAutoConfiguration;
 import io.distributedlock.autoconfigure.LockProperties;
 import io.distributedlock.autoconfigure.RedisLockAutoConfiguration;
 import io.distributedlock.spi.LockBackend;
+import io.lettuce.core.RedisClient;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -36,6 +37,7 @@ import org.redisson.config.SslVerificationMode;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.beans.factory.support.AutowireCandidateQualifier;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -44,6 +46,11 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.test.context.TestContext;
+import org.springframework.test.context.TestContextManager;
+import org.springframework.test.context.TestPropertySource;
+import org.springframework.test.context.bean.override.mockito.MockitoBean;
+import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 import org.springframework.util.ReflectionUtils;
 
 /** Locks use the server of the application's Redisson client. */
@@ -292,19 +299,61 @@ class RedissonSettingsTests {
                 }));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void redissonThatCannotBeCopiedIsRefusedBesideAnUnconfiguredFactory(boolean isMarked) {
+        ApplicationContextRunner replicated = with(new LettuceConnectionFactory(), isMarked,
+                config -> config.useReplicatedServers().addNodeAddress("redis://127.0.0.1:1"));
+        ApplicationContextRunner ownCiphers = with(new LettuceConnectionFactory(), isMarked,
+                config -> config.useSingleServer()
+                        .setAddress("rediss://127.0.0.1:1")
+                        .setSslCiphers(new String[] {"TLS_AES_128_GCM_SHA256"}));
+
+        replicated.run(context -> assertThat(context)
+                .getFailure()
+                .hasMessageContainingAll("'redisson' has a replicated", "cannot be copied", "Set lock.redis.url"));
+        ownCiphers.run(context -> assertThat(context)
+                .getFailure()
+                .hasMessageContainingAll("'redisson' has its own SslCiphers", "Define a Lettuce RedisClient bean"));
+
+        assertAddress("127.0.0.1:2", replicated.withPropertyValues("lock.redis.url=redis://127.0.0.1:2"));
+        assertAddress("bean 'locks'", ownCiphers.withBean("locks", RedisClient.class,
+                () -> RedisClient.create("rediss://127.0.0.1:1"),
+                bean -> ((AbstractBeanDefinition) bean).addQualifier(new AutowireCandidateQualifier(LockClient.class))));
+    }
+
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void redissonThatCannotBeCopiedFailsTheStartupOnlyIfItIsMarked(CapturedOutput output) {
+    void redissonThatCannotBeCopiedIsHarmlessBesideAConfiguredFactory() {
         Consumer<Config> replicated = config -> config.useReplicatedServers().addNodeAddress("redis://127.0.0.1:1");
-        Consumer<Config> ownCiphers = config -> config.useSingleServer()
-                .setAddress("rediss://127.0.0.1:1")
-                .setSslCiphers(new String[] {"TLS_AES_128_GCM_SHA256"});
 
-        assertAddress("localhost:6379", with(new LettuceConnectionFactory(), false, replicated));
-        assertAddress("localhost:6379", with(new LettuceConnectionFactory(), false, ownCiphers));
-        assertThat(output).contains("The locks use the bean 'factory' at localhost:6379", "replicated", "SslCiphers");
+        assertAddress("127.0.0.1:2", with(new LettuceConnectionFactory("127.0.0.1", 2), false, replicated));
+        assertAddress("localhost:6379", with(new LettuceConnectionFactory(), false, replicated)
+                .withPropertyValues("spring.data.redis.host=localhost"));
+    }
 
-        with(new LettuceConnectionFactory(), true, replicated)
-                .run(context -> assertThat(context).getFailure().hasMessageContaining("cannot be copied"));
+    @Test
+    void redissonMayReadThePrefixOfBoot2() {
+        assertAddress("127.0.0.1:1", with(new LettuceConnectionFactory(), false,
+                        config -> config.useSingleServer().setAddress("redis://127.0.0.1:1"))
+                .withPropertyValues("spring.redis.host=127.0.0.1", "spring.redis.port=1"));
+    }
+
+    @SpringJUnitConfig({WithoutEngine.class, LettuceConnectionFactory.class})
+    @ImportAutoConfiguration(RedisLockAutoConfiguration.class)
+    @TestPropertySource(properties = "spring.redis.host=cache.invalid")
+    static class WithMockitoBean {
+
+        @MockitoBean
+        RedissonClient redisson;
+    }
+
+    @Test
+    void mockitoBeanLeavesTheLocksWithTheFactory() {
+        TestContext test = new TestContextManager(WithMockitoBean.class).getTestContext();
+        try {
+            assertThat(test.getApplicationContext().getBean(LockBackend.class).description()).endsWith("localhost:6379");
+        } finally {
+            test.markApplicationContextDirty(null);
+        }
     }
 }
