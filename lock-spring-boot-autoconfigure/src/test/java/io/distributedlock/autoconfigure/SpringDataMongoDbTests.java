@@ -15,8 +15,10 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +28,8 @@ import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.mongodb.autoconfigure.MongoAutoConfiguration;
+import org.springframework.boot.mongodb.autoconfigure.MongoClientSettingsBuilderCustomizer;
+import org.springframework.boot.mongodb.autoconfigure.MongoConnectionDetails;
 import org.springframework.boot.mongodb.autoconfigure.MongoReactiveAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -217,6 +221,63 @@ class SpringDataMongoDbTests {
     void reactiveConfigurationKeepsSpringBootsClientAndWarns(CapturedOutput output) {
         assertLocks(application.withUserConfiguration(Reactive.class), "test", IN_PROPERTIES);
         assertThat(output).contains("the bean 'reactiveMongoTemplate' has another client", "@LockClient", WARNING);
+    }
+
+    /** Spring Boot's client has no address. It resolves no host, because the developer may have a server there. */
+    private static ApplicationContextRunner withoutUri() {
+        return new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(
+                        MongoAutoConfiguration.class, MongoDbLockAutoConfiguration.class, LockAutoConfiguration.class))
+                .withPropertyValues("lock.backend=mongodb")
+                .withBean(
+                        "offline",
+                        MongoClientSettingsBuilderCustomizer.class,
+                        () -> settings -> settings.applyToClusterSettings(
+                                        cluster -> cluster.serverSelectionTimeout(1, TimeUnit.MILLISECONDS))
+                                .inetAddressResolver(host -> {
+                                    throw new UnknownHostException(host);
+                                }));
+    }
+
+    @Test
+    void unconfiguredClientOfSpringBootIsRefusedBesideTheApplicationsOwn() {
+        assertRefused(
+                withoutUri().withUserConfiguration(Reactive.class),
+                "Locks would go to MongoDB on localhost, because spring.mongodb.uri is not set,"
+                        + " but the bean 'reactiveMongoTemplate' has another client");
+        try (MongoClient client = MongoClients.create(SHOP)) {
+            assertRefused(
+                    withoutUri().withBean("orders", MongoTemplate.class, () -> new MongoTemplate(client, "shop")),
+                    "on localhost, because spring.mongodb.uri is not set, but the bean 'orders'");
+        }
+
+        assertLocks(
+                withoutUri()
+                        .withUserConfiguration(ReactiveWithLockClient.class)
+                        .withPropertyValues("lock.mongodb.database=shop"),
+                "shop",
+                IN_CODE);
+    }
+
+    @Test
+    void unconfiguredClientOfSpringBootIsUsedIfItIsTheOnlyOne() {
+        assertLocks(withoutUri(), "test", "localhost:27017");
+    }
+
+    @Test
+    void clientOfSpringBootThatIsConfiguredWithoutAUriIsKept() {
+        ApplicationContextRunner reactive = withoutUri().withUserConfiguration(Reactive.class);
+        ConnectionString address = new ConnectionString(url(IN_PROPERTIES, "test"));
+
+        assertLocks(reactive.withPropertyValues("spring.mongodb.host=localhost"), "test", "localhost:27017");
+        assertLocks(reactive.withBean(MongoConnectionDetails.class, () -> () -> address), "test", IN_PROPERTIES);
+        assertLocks(
+                reactive.withBean(
+                        "address",
+                        MongoClientSettingsBuilderCustomizer.class,
+                        () -> settings -> settings.applyConnectionString(address)),
+                "test",
+                IN_PROPERTIES);
     }
 
     @Test

@@ -1,7 +1,8 @@
 package io.distributedlock.internal.client;
 
+import com.mongodb.ServerAddress;
 import com.mongodb.client.MongoClient;
-import io.distributedlock.internal.boot.BootVersion;
+import com.mongodb.connection.ClusterSettings;
 import io.distributedlock.internal.client.SpringDataMongo.Connection;
 import io.distributedlock.internal.diagnostics.InvalidLockConfigurationException;
 import java.util.ArrayList;
@@ -16,8 +17,8 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.env.Environment;
 
 /**
- * Warns if the locks use a different client or database than Spring Data without being configured to. Reads only beans
- * that exist already, so it causes no dependency cycle.
+ * Warns if the locks use a different client or database than Spring Data without being configured to, and fails if that
+ * client is Spring Boot's unconfigured one. Reads only beans that exist already, so it causes no dependency cycle.
  */
 public final class MongoDbMismatchWarning implements SmartInitializingSingleton {
 
@@ -25,6 +26,10 @@ public final class MongoDbMismatchWarning implements SmartInitializingSingleton 
 
     /** The name of Spring Boot's bean, which has the same settings as its blocking client. */
     private static final String BOOT_REACTIVE_CLIENT = "reactiveStreamsMongoClient";
+
+    /** The defaults of Spring Boot and of the driver. */
+    private static final List<ServerAddress> DEFAULT_ADDRESSES =
+            List.of(new ServerAddress("localhost"), new ServerAddress());
 
     private static final String MOVING = "Instances with locks in different places do not exclude each other:"
             + " stop all instances before you move the locks";
@@ -59,7 +64,7 @@ public final class MongoDbMismatchWarning implements SmartInitializingSingleton 
                 .map(users -> users.get(0))
                 .findFirst();
         if (otherClient.isPresent() && !isClientMarked()) {
-            refuseDefaultAddressOnBoot3(otherClient.get());
+            refuseDefaultAddress(otherClient.get());
             log.warn(
                     "Locks connect to {} as configured by {}, but the bean '{}' has another client,"
                             + " whose address, TLS settings and credentials do not apply to them."
@@ -79,14 +84,17 @@ public final class MongoDbMismatchWarning implements SmartInitializingSingleton 
         }
     }
 
-    /** Fails only on 3.5: on Spring Boot 4, the application must keep sharing locks with released versions. */
-    private void refuseDefaultAddressOnBoot3(User user) {
-        if (BootVersion.current().isBefore(4, 0)
-                && locks.client().equals(beans.getSingleton(MongoDbLockTarget.BOOT_CLIENT))
-                && BootMongoProperties.hasDefaultAddress(beans, environment)) {
+    private void refuseDefaultAddress(User user) {
+        // A customizer or a MongoClientSettings bean can give Spring Boot's client an address without any property.
+        ClusterSettings cluster = locks.client().getClusterDescription().getClusterSettings();
+        if (locks.client().equals(beans.getSingleton(MongoDbLockTarget.BOOT_CLIENT))
+                && BootMongoProperties.hasDefaultAddress(beans, environment)
+                && cluster.getSrvHost() == null
+                && DEFAULT_ADDRESSES.containsAll(cluster.getHosts())) {
             throw new InvalidLockConfigurationException(
-                    "Locks would go to MongoDB on localhost, but the bean '%s' has another client"
-                            .formatted(user.bean()),
+                    ("Locks would go to MongoDB on localhost, because %s is not set,"
+                                    + " but the bean '%s' has another client")
+                            .formatted(locks.setting(), user.bean()),
                     MongoDbLockTarget.DECLARE_A_CLIENT);
         }
     }
