@@ -1,15 +1,20 @@
 package io.distributedlock.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import com.alibaba.druid.filter.FilterAdapter;
+import com.alibaba.druid.filter.FilterChain;
 import com.alibaba.druid.filter.config.ConfigTools;
 import com.alibaba.druid.pool.DruidDataSource;
+import com.alibaba.druid.proxy.jdbc.ConnectionProxy;
+import com.mchange.v2.c3p0.ComboPooledDataSource;
 import com.mysql.cj.jdbc.MysqlDataSource;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
 import io.distributedlock.LockManager;
 import io.distributedlock.LockRequest;
+import io.distributedlock.annotation.LockClient;
 import io.distributedlock.internal.client.UnpooledDataSource;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -19,31 +24,29 @@ import java.util.Properties;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
+import org.springframework.beans.factory.support.AutowireCandidateQualifier;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.jdbc.datasource.AbstractDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
 /** Lock connections pass the same credentials and TLS settings to the driver as the pool does. */
-@ExtendWith(OutputCaptureExtension.class)
-@Isolated("Captures the output, and sets a system property")
+@Isolated("Sets a system property")
 @Tag("integrations")
 class DatabaseLoginTests {
 
     private static final String LEGACY_OVERRIDE = "com.zaxxer.hikari.legacy.supportUserPassDataSourceOverride";
-    private static final String WARNING = "cannot be copied";
     private static final List<Properties> logins = new CopyOnWriteArrayList<>();
 
     private final String url = "jdbc:h2:mem:" + UUID.randomUUID();
@@ -84,7 +87,7 @@ class DatabaseLoginTests {
                 "org.apache.tomcat.jdbc.pool.DataSource tomcat.connection-properties=sslmode=verify-full",
                 "org.apache.commons.dbcp2.BasicDataSource dbcp2.connection-properties=sslmode=verify-full"
             })
-    void everyConnectionHasTheTlsSettingsAndLoginOfThePool(String settings, CapturedOutput output) {
+    void everyConnectionHasTheTlsSettingsAndLoginOfThePool(String settings) {
         String[] pool = settings.split(" ", 2);
         lock(application.withPropertyValues(
                 "spring.datasource.type=" + pool[0],
@@ -98,13 +101,12 @@ class DatabaseLoginTests {
                         .containsEntry("sslmode", "verify-full")
                         .containsEntry("user", "shop")
                         .containsEntry("password", "secret"));
-        assertThat(output).doesNotContain(WARNING);
     }
 
     /** Druid is not started yet, so it has not decrypted its password. */
     @Test
     @SuppressWarnings("deprecation") // ConfigTools, which applications still use
-    void druidPassesOnItsTlsSettingsAndDecryptedPassword(CapturedOutput output) throws Exception {
+    void druidPassesOnItsTlsSettingsAndDecryptedPassword() throws Exception {
         String[] keys = ConfigTools.genKeyPair(512);
         DruidDataSource druid = druid();
         druid.setFilters("config");
@@ -117,16 +119,81 @@ class DatabaseLoginTests {
                 .allSatisfy(login -> assertThat(login)
                         .containsEntry("sslmode", "verify-full")
                         .containsEntry("password", "secret"));
-        assertThat(output).doesNotContain(WARNING);
     }
 
     @Test
-    void druidWithAFilterOfTheApplicationIsReported(CapturedOutput output) {
-        DruidDataSource druid = druid();
-        druid.setProxyFilters(List.of(new FilterAdapter() {}));
-        lock(application.withBean(DataSource.class, () -> druid));
+    void druidWithAFilterOfTheApplicationIsRefusedUnlessItIsMarked() {
+        Supplier<DataSource> filtered = () -> {
+            DruidDataSource druid = druid();
+            druid.setProxyFilters(List.of(new FilterAdapter() {
+                @Override
+                public ConnectionProxy connection_connect(FilterChain chain, Properties options) throws SQLException {
+                    options.setProperty("sslmode", "verify-full");
+                    return chain.connection_connect(options);
+                }
+            }));
+            return druid;
+        };
 
-        assertThat(output).contains(WARNING);
+        assertRefused(application.withBean("pool", DataSource.class, filtered), "'pool' (DruidDataSource)");
+
+        lock(application.withBean(DataSource.class, filtered, DatabaseLoginTests::mark));
+        assertAllLoginsHaveTls();
+    }
+
+    @Test
+    void c3p0IsRefusedUnlessItIsMarked() {
+        assertRefused(application.withBean("pool", DataSource.class, this::c3p0), "'pool' (ComboPooledDataSource)");
+
+        lock(application.withBean(DataSource.class, this::c3p0, DatabaseLoginTests::mark));
+        assertAllLoginsHaveTls();
+    }
+
+    @Test
+    void c3p0OfSpringBootNeedsADataSourceForTheLocks() {
+        ApplicationContextRunner c3p0 =
+                application.withPropertyValues("spring.datasource.type=" + ComboPooledDataSource.class.getName());
+
+        assertRefused(c3p0, "'dataSource' (ComboPooledDataSource)");
+
+        lock(c3p0.withBean("locks", DataSource.class, this::c3p0, DatabaseLoginTests::markAsSeparate));
+        assertAllLoginsHaveTls();
+    }
+
+    private DataSource c3p0() {
+        Properties options = new Properties();
+        options.setProperty("sslmode", "verify-full");
+        ComboPooledDataSource pool = new ComboPooledDataSource();
+        pool.setJdbcUrl(url);
+        pool.setProperties(options);
+        pool.setForceUseNamedDriverClass(true);
+        assertThatNoException().isThrownBy(() -> pool.setDriverClass(RecordingDriver.class.getName()));
+        return pool;
+    }
+
+    private static void mark(BeanDefinition bean) {
+        ((AbstractBeanDefinition) bean).addQualifier(new AutowireCandidateQualifier(LockClient.class));
+    }
+
+    private static void markAsSeparate(BeanDefinition bean) {
+        mark(bean);
+        ((AbstractBeanDefinition) bean).setDefaultCandidate(false);
+    }
+
+    private static void assertRefused(ApplicationContextRunner configured, String bean) {
+        configured.run(context -> assertThat(context)
+                .getFailure()
+                .rootCause()
+                .hasMessageContainingAll(
+                        bean,
+                        "does not expose its address and all its driver settings",
+                        "mark it with @LockClient",
+                        "with @LockClient and @Bean(defaultCandidate = false)"));
+        assertThat(logins).isEmpty();
+    }
+
+    private static void assertAllLoginsHaveTls() {
+        assertThat(logins).isNotEmpty().allSatisfy(login -> assertThat(login).containsEntry("sslmode", "verify-full"));
     }
 
     private DruidDataSource druid() {
@@ -139,7 +206,7 @@ class DatabaseLoginTests {
 
     /** The data source's URL does not include settings made through its setters. */
     @Test
-    void dataSourceOfMySqlKeepsItsTlsSettings(CapturedOutput output) throws SQLException {
+    void dataSourceOfMySqlKeepsItsTlsSettings() throws SQLException {
         MysqlDataSource mysql = new MysqlDataSource() {
             @Override
             protected Connection getConnection(Properties properties) throws SQLException {
@@ -153,34 +220,19 @@ class DatabaseLoginTests {
         assertThat(logins)
                 .isNotEmpty()
                 .allSatisfy(login -> assertThat(login).containsEntry("sslMode", "VERIFY_IDENTITY"));
-        assertThat(output).doesNotContain(WARNING);
-    }
-
-    private class Opaque extends AbstractDataSource {
-        @Override
-        public Connection getConnection() throws SQLException {
-            return new RecordingDriver().connect(url, new Properties());
-        }
-
-        @Override
-        public Connection getConnection(String user, String password) throws SQLException {
-            return getConnection();
-        }
     }
 
     @Test
-    void dataSourceWithUnreadableSettingsIsReported(CapturedOutput output) {
-        lock(withDetails().withBean("routing", DataSource.class, Opaque::new));
+    void poolFromConnectionDetailsPassesOnItsTlsSettings() {
+        lock(withDetails().withPropertyValues("spring.datasource.hikari.data-source-properties.sslmode=verify-full"));
 
-        assertThat(output).contains("'routing' (Opaque) " + WARNING, "TLS", "@LockClient");
+        assertAllLoginsHaveTls();
     }
 
     @Test
-    void routingDataSourceKeepsTheTlsSettingsOfItsPool() {
+    void connectionDetailsDoNotStandInForARoutingDataSource() {
         HikariDataSource pool = new HikariDataSource();
         pool.setJdbcUrl(url);
-        pool.addDataSourceProperty("sslmode", "verify-full");
-        pool.addDataSourceProperty("currentSchema", "tenant");
         AbstractRoutingDataSource routing = new AbstractRoutingDataSource() {
             @Override
             protected Object determineCurrentLookupKey() {
@@ -188,14 +240,12 @@ class DatabaseLoginTests {
             }
         };
         routing.setTargetDataSources(Map.of("tenant", pool));
+        ApplicationContextRunner tenants = withDetails().withBean("routing", DataSource.class, () -> routing);
 
-        lock(withDetails().withBean(DataSource.class, () -> routing));
+        assertRefused(tenants, "'routing'");
 
-        assertThat(logins)
-                .isNotEmpty()
-                .allSatisfy(login -> assertThat(login)
-                        .containsEntry("sslmode", "verify-full")
-                        .doesNotContainKey("currentSchema"));
+        lock(tenants.withBean("locks", DataSource.class, this::c3p0, DatabaseLoginTests::markAsSeparate));
+        assertAllLoginsHaveTls();
     }
 
     private ApplicationContextRunner withDetails() {

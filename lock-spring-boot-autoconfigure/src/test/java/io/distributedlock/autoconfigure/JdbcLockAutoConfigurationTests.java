@@ -43,6 +43,9 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.AbstractDataSource;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
+import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
+import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseBuilder;
+import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
 import org.springframework.transaction.support.TransactionTemplate;
 
 @Isolated("captures the output of the JVM")
@@ -210,8 +213,7 @@ class JdbcLockAutoConfigurationTests {
                 .withBean("opaque", DataSource.class, () -> new Opaque(new SimpleDriverDataSource()))
                 .run(context -> assertThat(context)
                         .getFailure()
-                        .hasStackTraceContaining(
-                                "the bean 'opaque' (Opaque) does not expose the address of its database")
+                        .hasStackTraceContaining("the DataSource 'opaque' (Opaque) does not expose its address")
                         .hasStackTraceContaining("@LockClient"));
     }
 
@@ -228,12 +230,34 @@ class JdbcLockAutoConfigurationTests {
         }
     }
 
+    /** Spring Boot's connection details have the address, but none of the pool's driver settings. */
     @Test
-    void addressOfAWrappedPoolComesFromItsConnectionDetails() {
-        application.withUserConfiguration(Wrapping.class).run(context -> {
-            locks(context).acquire(ORDER).close();
-            assertThat(rows(context, "distributed_lock")).isPositive();
-        });
+    void poolInAWrapperThatHidesItNeedsADataSourceForTheLocks() {
+        ApplicationContextRunner wrapped = application.withUserConfiguration(Wrapping.class);
+
+        wrapped.run(context -> assertThat(context)
+                .getFailure()
+                .hasStackTraceContaining("the DataSource 'dataSource' (Opaque) does not expose its address"));
+
+        wrapped.withUserConfiguration(OwnDatabase.class)
+                .run(context -> locks(context).acquire(ORDER).close());
+    }
+
+    /** As from {@code @AutoConfigureTestDatabase}. */
+    @Test
+    void embeddedDatabaseKeepsTheLocks() {
+        application
+                .withBean(
+                        EmbeddedDatabase.class,
+                        () -> new EmbeddedDatabaseBuilder()
+                                .setType(EmbeddedDatabaseType.H2)
+                                .generateUniqueName(true)
+                                .build(),
+                        bean -> bean.setDestroyMethodName("shutdown"))
+                .run(context -> {
+                    locks(context).acquire(ORDER).close();
+                    assertThat(rows(context, "distributed_lock")).isPositive();
+                });
     }
 
     /** Two connection details beans, as in a test with two containers. */

@@ -29,6 +29,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.mockito.Mockito;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.beans.factory.support.AutowireCandidateQualifier;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -79,9 +81,18 @@ class WrappedPoolTests {
     static Stream<Named<UnaryOperator<DataSource>>> bypassed() {
         return Stream.of(
                 Named.of("datasource-proxy", ProxyDataSource::new),
+                Named.of("a spy", Mockito::spy),
+                Named.of("a JDK proxy", pool -> proxy(pool, false)),
+                Named.of("a class proxy", pool -> proxy(pool, true)),
                 Named.of("twice", pool -> new ProxyDataSource(new ProxyDataSource(pool))),
                 Named.of("around a lazy proxy", pool -> new ProxyDataSource(new LazyConnectionDataSourceProxy(pool))),
                 Named.of("inside a lazy proxy", pool -> new LazyConnectionDataSourceProxy(new ProxyDataSource(pool))));
+    }
+
+    private static DataSource proxy(DataSource pool, boolean ofClass) {
+        ProxyFactory factory = new ProxyFactory(pool);
+        factory.setProxyTargetClass(ofClass);
+        return (DataSource) factory.getProxy();
     }
 
     @ParameterizedTest
@@ -93,7 +104,7 @@ class WrappedPoolTests {
                     isMarked,
                     () -> assertThat(pool.isRunning()).as("the pool was used").isFalse());
         }
-        assertThat(output).doesNotContain(BORROWS, "cannot be copied");
+        assertThat(output).doesNotContain(BORROWS);
     }
 
     static Stream<Named<UnaryOperator<DataSource>>> notBypassed() {

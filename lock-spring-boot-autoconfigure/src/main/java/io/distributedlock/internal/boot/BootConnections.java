@@ -1,13 +1,11 @@
 package io.distributedlock.internal.boot;
 
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.io.support.SpringFactoriesLoader;
 
 /**
- * Reads Spring Boot's connection details, whose types and properties are named differently in 3.5 and 4. Each method
- * needs only the classes of its own store.
+ * Reads Spring Boot's connection details for MongoDB, whose type and properties are named differently in 3.5 and 4.
  */
 public interface BootConnections {
 
@@ -27,12 +25,6 @@ public interface BootConnections {
                         "Distributed locks on Spring Boot %s need the dependency io.distributedlock:lock-spring-boot3."
                                 .formatted(version.text())));
     }
-
-    /**
-     * Returns unpooled connections to the database of the {@code JdbcConnectionDetails} bean, if there is exactly one.
-     */
-    @Nullable
-    DataSource database(BeanFactory beans);
 
     /**
      * Returns the database in the {@code MongoConnectionDetails} bean, if there is exactly one and it names a database.
