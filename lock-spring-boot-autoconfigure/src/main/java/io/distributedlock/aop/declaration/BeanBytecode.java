@@ -78,7 +78,7 @@ final class BeanBytecode {
 
     /** Empty if the method has no code in these class files. */
     Optional<MethodModel> bodyOf(Method method) {
-        return Stream.ofNullable(files.get(method.getDeclaringClass()))
+        return Optional.ofNullable(files.get(method.getDeclaringClass())).stream()
                 .flatMap(file -> file.methods().stream())
                 .filter(body -> body.code().isPresent()
                         && is(

@@ -12,7 +12,6 @@ import java.lang.classfile.CodeModel;
 import java.lang.classfile.Label;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
-import java.lang.classfile.attribute.StackMapFrameInfo;
 import java.lang.classfile.attribute.StackMapFrameInfo.ObjectVerificationTypeInfo;
 import java.lang.classfile.attribute.StackMapFrameInfo.VerificationTypeInfo;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
@@ -58,15 +57,15 @@ record CallOnThis(DirectMethodHandleDesc target, Set<Integer> operands, int line
      */
     static List<CallOnThis> allIn(MethodModel method, Set<Integer> parameters) {
         CodeModel copy = copy(method, parameters);
-        Map<Label, StackMapFrameInfo> frames = new HashMap<>();
+        Map<Label, List<VerificationTypeInfo>> stacks = new HashMap<>();
         copy.findAttribute(Attributes.stackMapTable())
-                .ifPresent(table -> table.entries().forEach(frame -> frames.put(frame.target(), frame)));
+                .ifPresent(table -> table.entries().forEach(frame -> stacks.put(frame.target(), frame.stack())));
         List<CallOnThis> calls = new ArrayList<>();
         List<VerificationTypeInfo> stack = List.of();
         int line = 0;
         for (CodeElement element : copy) {
-            if (element instanceof LabelTarget target && frames.get(target.label()) instanceof StackMapFrameInfo at) {
-                stack = at.stack();
+            if (element instanceof LabelTarget target) {
+                stack = stacks.getOrDefault(target.label(), stack);
             } else if (element instanceof LineNumber number) {
                 line = number.line();
             } else if (element instanceof InvokeInstruction call && !call.name().equalsString("<init>")) {
