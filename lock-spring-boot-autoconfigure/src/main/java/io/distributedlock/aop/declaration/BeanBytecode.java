@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.BridgeMethodResolver;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.util.ClassUtils;
 
@@ -69,11 +70,12 @@ final class BeanBytecode {
         }
     }
 
-    /** The methods of these class files, without those that the bean overrides. */
+    /** The methods of these class files, without those that the bean overrides. A bridge method is no override. */
     Stream<Method> methods() {
         return files.keySet().stream()
                 .flatMap(declaring -> Stream.of(declaring.getDeclaredMethods()))
-                .filter(method -> ClassUtils.getMostSpecificMethod(method, type).equals(method));
+                .filter(method ->
+                        BridgeMethodResolver.getMostSpecificMethod(method, type).equals(method));
     }
 
     /** Empty if the method has no code in these class files. */

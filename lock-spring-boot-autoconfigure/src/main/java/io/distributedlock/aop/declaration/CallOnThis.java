@@ -68,7 +68,7 @@ record CallOnThis(DirectMethodHandleDesc target, Set<Integer> operands, int line
                 stack = stacks.getOrDefault(target.label(), stack);
             } else if (element instanceof LineNumber number) {
                 line = number.line();
-            } else if (element instanceof InvokeInstruction call && !call.name().equalsString("<init>")) {
+            } else if (element instanceof InvokeInstruction call && mayBeOnABean(call)) {
                 DirectMethodHandleDesc target = targetOf(call);
                 int count = target.invocationType().parameterCount();
                 calls.add(new CallOnThis(target, positionsOfThis(stack, count), line));
@@ -127,6 +127,10 @@ record CallOnThis(DirectMethodHandleDesc target, Set<Integer> operands, int line
         } else {
             code.with(element);
         }
+    }
+
+    private static boolean mayBeOnABean(InvokeInstruction call) {
+        return !call.name().equalsString("<init>") && !call.owner().asSymbol().isArray();
     }
 
     private static DirectMethodHandleDesc targetOf(InvokeInstruction call) {

@@ -16,9 +16,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.NativeDetector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -83,7 +86,7 @@ final class SelfInvocationCheck {
 
     /** A final method runs on the proxy, so its calls are locked. A helper counts as part of its callers. */
     private boolean isCalledByOthers(Method method) {
-        if (AnnotationValidator.isLifecycleMethod(method)) {
+        if (isLifecycleMethod(method)) {
             return true;
         }
         return !method.isSynthetic()
@@ -92,7 +95,21 @@ final class SelfInvocationCheck {
                 && (Modifier.isPublic(method.getModifiers())
                         || locks.apply(method) != null
                         || LockAnnotations.isJobOrListener(method)
-                        || !code.calls(method));
+                        || !isHelper(method));
+    }
+
+    /** The container calls these on the bean itself, even if they are private or final. */
+    private boolean isLifecycleMethod(Method method) {
+        return AnnotationValidator.isLifecycleMethod(method)
+                || Stream.of(InitializingBean.class, DisposableBean.class)
+                        .anyMatch(callback -> callback.isAssignableFrom(type)
+                                && ClassUtils.hasMethod(callback, method.getName(), method.getParameterTypes()));
+    }
+
+    /** An inherited protected method may be meant for other subclasses. */
+    private boolean isHelper(Method method) {
+        return (Modifier.isProtected(method.getModifiers()) && method.getDeclaringClass() != type)
+                || code.calls(method);
     }
 
     /** Follows the calls on {@code this} from one method that others call. */

@@ -239,6 +239,15 @@ final class CorrectSelfCalls {
         }
     }
 
+    abstract static class WithHelper extends Payments {
+
+        protected void payAll(List<Long> ids) {
+            ids.forEach(this::pay);
+        }
+    }
+
+    static class UnusedInheritedHelper extends WithHelper {}
+
     /** {@code Function.andThen} calls {@code apply}. */
     static class LibraryInterface implements Function<Long, String> {
 

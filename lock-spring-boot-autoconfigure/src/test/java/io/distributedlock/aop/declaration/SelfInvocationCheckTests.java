@@ -52,8 +52,9 @@ class SelfInvocationCheckTests {
     void callWithoutTheLockIsRefused(Class<?> bean) {
         application(bean)
                 .run(context -> assertThat(StartupFailure.descriptionOf(context))
-                        .containsPattern("\\.pay\\(\\w*\\) cannot work: .*\\.(checkout|configureTasks)\\(.*\\)"
-                                + " calls it on 'this' in line \\d+"));
+                        .containsPattern(
+                                "\\.pay\\(\\w*\\) cannot work: .*\\.(checkout|configureTasks|afterPropertiesSet)\\(.*\\)"
+                                        + " calls it on 'this' in line \\d+"));
     }
 
     @ParameterizedTest

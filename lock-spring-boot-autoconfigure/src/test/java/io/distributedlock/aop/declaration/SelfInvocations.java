@@ -9,6 +9,7 @@ import jakarta.annotation.PostConstruct;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.LongConsumer;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
@@ -215,6 +216,24 @@ final class SelfInvocations {
             pay(1);
         }
     }
+
+    static class FinalInit extends Payments implements InitializingBean {
+
+        @Override
+        public final void afterPropertiesSet() {
+            pay(1);
+        }
+    }
+
+    static class BesideACallOnAnArray extends Payments {
+
+        public void checkout(long[] ids) {
+            pay(ids.clone()[0]);
+        }
+    }
+
+    /** The compiler adds a bridge method for each public method of a superclass that is not public. */
+    public static class Visible extends Direct {}
 
     static class InAReturnedLambda extends Payments {
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
 import java.util.List;
+import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -166,6 +167,9 @@ class RecordKeyCheckTests {
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> bean.many(List.of(ticket)))
                     .withMessageContaining("use '#{#tickets.![id]}'");
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> bean.one(Optional.of(ticket)))
+                    .withMessageContaining("use '#{#ticket.get().id}', or '#{#ticket.get().toString()}'");
             assertThat(bean.fixed(ticket, List.of(ticket)))
                     .containsExactly("id:7", "ids:7", "text:Ticket[title=open, id=7]");
         });

@@ -100,6 +100,9 @@ class CallbackCheckTests {
 
     @Test
     void closeThatTheContainerNeverCallsMayBeLocked() {
+        Locking.application(Closeable.class)
+                .run(application ->
+                        assertThat(application).getFailure().hasMessageContaining("@Bean(destroyMethod = \"\")"));
         Locking.application(NeverDestroyed.class)
                 .run(application ->
                         assertThat(application.getBeansOfType(Closeable.class)).hasSize(2));
