@@ -2,8 +2,8 @@ package io.distributedlock.autoconfigure;
 
 import io.distributedlock.LockListener;
 import io.distributedlock.LockManager;
-import io.distributedlock.aop.ListenerContainers;
 import io.distributedlock.engine.LockEngine;
+import io.distributedlock.internal.aop.ListenerContainers;
 import io.distributedlock.internal.lease.EngineWiring;
 import java.util.List;
 import java.util.Set;

@@ -2,7 +2,7 @@ package io.distributedlock.internal.job;
 
 import io.distributedlock.Lease;
 import io.distributedlock.LockRequest;
-import io.distributedlock.aop.declaration.JobSchedule;
+import io.distributedlock.internal.declaration.JobSchedule;
 import io.distributedlock.internal.lease.CallOptions;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

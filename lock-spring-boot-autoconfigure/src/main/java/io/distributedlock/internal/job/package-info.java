@@ -30,9 +30,9 @@
  * <h2>The path of a firing</h2>
  *
  * <pre>
- * timer   -&gt; JobTask.run      -&gt; proxy -&gt; aop.ScheduledCalls -&gt; Firing.prepare
+ * timer   -&gt; JobTask.run      -&gt; proxy -&gt; ScheduledCalls -&gt; Firing.prepare
  *         -&gt; JobRuns.run -&gt; method
- * Standby -&gt; JobTask.takeOver -&gt; proxy -&gt; aop.ScheduledCalls -&gt; Firing.prepare
+ * Standby -&gt; JobTask.takeOver -&gt; proxy -&gt; ScheduledCalls -&gt; Firing.prepare
  *         -&gt; JobRuns.takeOver -&gt; method
  * </pre>
  *

@@ -1,9 +1,0 @@
-/**
- * Reads the lock annotations of beans and validates them at startup. {@code LockedMethods} caches one
- * {@code LockedMethod} per annotated method. The public types are not for applications: the auto-configuration uses
- * them.
- */
-@NullMarked
-package io.distributedlock.aop.declaration;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Superclasses for beans that are declared in another package. */
-@NullMarked
-package io.distributedlock.aop.declaration.elsewhere;
-
-import org.jspecify.annotations.NullMarked;
