@@ -2,7 +2,7 @@ package io.distributedlock.engine;
 
 import io.distributedlock.Lease;
 import io.distributedlock.LockException;
-import io.distributedlock.spi.support.Causes;
+import io.distributedlock.internal.store.Causes;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

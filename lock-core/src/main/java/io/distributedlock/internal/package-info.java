@@ -1,4 +1,7 @@
-/** Clocks, randomness and the duration format. Depends on no other package, and is not part of the API. */
+/**
+ * Helpers for all modules: clocks, randomness, threads and timers, backoff, the measure of CPU shortage, and the text of
+ * durations, messages and plain SQL. Depends on no other package, and is not part of the API.
+ */
 @NullMarked
 package io.distributedlock.internal;
 

@@ -1,9 +1,9 @@
 package io.distributedlock.memory;
 
 import io.distributedlock.internal.Environment;
+import io.distributedlock.internal.store.StoredNote;
 import io.distributedlock.spi.queue.QueueBackend.Stored;
 import io.distributedlock.spi.queue.QueueBackend.Write;
-import io.distributedlock.spi.support.StoredNote;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;

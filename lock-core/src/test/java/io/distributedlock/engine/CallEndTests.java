@@ -21,7 +21,7 @@ import io.distributedlock.LockNotAcquiredException;
 import io.distributedlock.LockRequest;
 import io.distributedlock.engine.SwitchableBackend.Line;
 import io.distributedlock.internal.Environment;
-import io.distributedlock.spi.support.Causes;
+import io.distributedlock.internal.store.Causes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

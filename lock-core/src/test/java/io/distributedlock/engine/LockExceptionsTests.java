@@ -3,7 +3,7 @@ package io.distributedlock.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.distributedlock.internal.CpuShortage;
-import io.distributedlock.spi.support.Causes;
+import io.distributedlock.internal.store.Causes;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.concurrent.CompletionException;

@@ -13,7 +13,7 @@ import io.distributedlock.LockNotAcquiredException;
 import io.distributedlock.LockRequest;
 import io.distributedlock.engine.SwitchableBackend.Line;
 import io.distributedlock.internal.lease.CallOptions;
-import io.distributedlock.spi.support.Causes;
+import io.distributedlock.internal.store.Causes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -9,7 +9,7 @@ import io.distributedlock.LockBackendException;
 import io.distributedlock.LockNotAcquiredException;
 import io.distributedlock.LockRequest;
 import io.distributedlock.internal.lease.CallOptions;
-import io.distributedlock.spi.support.Causes;
+import io.distributedlock.internal.store.Causes;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

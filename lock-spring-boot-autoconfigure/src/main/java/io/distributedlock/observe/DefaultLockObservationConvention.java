@@ -2,6 +2,7 @@ package io.distributedlock.observe;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.distributedlock.internal.name.NameTemplate;
 import io.distributedlock.observe.LockObservation.HighCardinality;
 import io.distributedlock.observe.LockObservation.LowCardinality;
 import io.micrometer.common.KeyValue;
@@ -17,7 +18,7 @@ public class DefaultLockObservationConvention implements LockObservationConventi
     public KeyValues getLowCardinalityKeyValues(LockObservationContext context) {
         return KeyValues.of(
                 LowCardinality.LOCK_NAME.withValue(
-                        requireNonNullElse(context.request().template(), LockMetrics.UNDECLARED)),
+                        requireNonNullElse(context.request().template(), NameTemplate.UNDECLARED)),
                 LowCardinality.OUTCOME.withValue(requireNonNullElse(context.outcome(), KeyValue.NONE_VALUE)));
     }
 

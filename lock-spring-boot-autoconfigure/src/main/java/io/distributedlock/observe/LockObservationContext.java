@@ -15,7 +15,12 @@ public final class LockObservationContext extends Observation.Context {
     private volatile @Nullable Long fencingToken;
     private volatile @Nullable String outcome;
 
-    LockObservationContext(LockRequest request, TraceContext caller) {
+    /**
+     * For this library only.
+     *
+     * @hidden
+     */
+    public LockObservationContext(LockRequest request, TraceContext caller) {
         this.request = request;
         this.caller = caller;
     }
@@ -40,19 +45,39 @@ public final class LockObservationContext extends Observation.Context {
         return outcome;
     }
 
-    TraceContext caller() {
+    /**
+     * For this library only.
+     *
+     * @hidden
+     */
+    public TraceContext caller() {
         return caller;
     }
 
-    void holder(@Nullable HolderInfo info) {
+    /**
+     * For this library only.
+     *
+     * @hidden
+     */
+    public void holder(@Nullable HolderInfo info) {
         holder = info;
     }
 
-    void fencingToken(long token) {
+    /**
+     * For this library only.
+     *
+     * @hidden
+     */
+    public void fencingToken(long token) {
         fencingToken = token;
     }
 
-    void outcome(String word) {
+    /**
+     * For this library only.
+     *
+     * @hidden
+     */
+    public void outcome(String word) {
         outcome = word;
     }
 }

@@ -1,4 +1,4 @@
-/** Metrics, tracing, events and context propagation. */
+/** The observations and events that applications can customize or receive. */
 @NullMarked
 package io.distributedlock.observe;
 

@@ -7,7 +7,7 @@ import io.distributedlock.Locking;
 import io.distributedlock.engine.LockEngine;
 import io.distributedlock.engine.LockEngineBuilder;
 import io.distributedlock.memory.InMemoryLockBackend;
-import io.distributedlock.observe.LeaseEventPublisher;
+import io.distributedlock.observe.internal.LeaseEventPublisher;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

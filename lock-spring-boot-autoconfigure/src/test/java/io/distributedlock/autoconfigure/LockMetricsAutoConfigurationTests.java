@@ -7,7 +7,7 @@ import io.distributedlock.LockManager;
 import io.distributedlock.LockRequest;
 import io.distributedlock.engine.LockEngine;
 import io.distributedlock.memory.InMemoryLockBackend;
-import io.distributedlock.observe.LockMetrics;
+import io.distributedlock.observe.internal.LockMetrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;

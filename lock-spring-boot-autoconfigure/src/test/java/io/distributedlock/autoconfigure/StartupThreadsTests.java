@@ -7,7 +7,7 @@ import io.distributedlock.LockManager;
 import io.distributedlock.LockRequest;
 import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
-import io.distributedlock.observe.LockMetrics;
+import io.distributedlock.observe.internal.LockMetrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;

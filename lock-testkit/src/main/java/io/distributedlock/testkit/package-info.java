@@ -1,4 +1,4 @@
-/** Test utilities for locks: a history checker, a fault-injecting backend, and virtual time. */
+/** Test utilities for locks: a fault-injecting backend, and virtual time. */
 @NullMarked
 package io.distributedlock.testkit;
 

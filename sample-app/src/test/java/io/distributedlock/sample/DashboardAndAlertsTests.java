@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.distributedlock.Lease;
 import io.distributedlock.LockManager;
 import io.distributedlock.LockRequest;
-import io.distributedlock.observe.LockMetrics;
+import io.distributedlock.observe.internal.LockMetrics;
 import io.distributedlock.testserver.ServerPorts;
 import java.io.File;
 import java.io.IOException;

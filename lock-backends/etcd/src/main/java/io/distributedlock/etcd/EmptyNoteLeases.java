@@ -1,6 +1,6 @@
 package io.distributedlock.etcd;
 
-import io.distributedlock.spi.support.StoredNote;
+import io.distributedlock.internal.store.StoredNote;
 import io.etcd.jetcd.lease.LeaseGrantResponse;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,6 @@
 package io.distributedlock.etcd;
 
-import io.distributedlock.spi.support.Causes;
+import io.distributedlock.internal.store.Causes;
 import java.io.IOException;
 import java.io.Serial;
 import java.util.concurrent.TimeoutException;

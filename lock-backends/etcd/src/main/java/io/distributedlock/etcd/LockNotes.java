@@ -2,8 +2,8 @@ package io.distributedlock.etcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.distributedlock.spi.support.StoredNote;
-import io.distributedlock.spi.support.StoredNote.Versioned;
+import io.distributedlock.internal.store.StoredNote;
+import io.distributedlock.internal.store.StoredNote.Versioned;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.kv.TxnResponse;
 import io.etcd.jetcd.op.Cmp;

@@ -1,6 +1,6 @@
 package io.distributedlock.etcd;
 
-import io.distributedlock.spi.Place;
+import io.distributedlock.internal.store.Place;
 import io.etcd.jetcd.kv.GetResponse;
 import java.util.Comparator;
 import java.util.List;

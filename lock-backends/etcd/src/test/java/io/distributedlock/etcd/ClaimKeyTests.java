@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.distributedlock.HolderInfo;
 import io.distributedlock.LockMode;
+import io.distributedlock.internal.store.Place;
 import io.distributedlock.spi.LockClaim;
-import io.distributedlock.spi.Place;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

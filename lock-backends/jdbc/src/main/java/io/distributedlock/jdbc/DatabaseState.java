@@ -1,6 +1,6 @@
 package io.distributedlock.jdbc;
 
-import io.distributedlock.spi.support.Causes;
+import io.distributedlock.internal.store.Causes;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.distributedlock.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.distributedlock.testkit.MixedLoad;
-import io.distributedlock.testkit.Occupancy;
+import io.distributedlock.testkit.internal.MixedLoad;
+import io.distributedlock.testkit.internal.Occupancy;
 import io.distributedlock.testserver.PostgresServerExtension;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

@@ -6,13 +6,13 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
 import io.distributedlock.LockMode;
+import io.distributedlock.internal.store.Causes;
 import io.distributedlock.redis.internal.connection.RedisTimeouts;
 import io.distributedlock.redis.internal.connection.Timing;
 import io.distributedlock.redis.internal.server.RedisServers;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
 import io.distributedlock.spi.Renewal;
-import io.distributedlock.spi.support.Causes;
 import io.lettuce.core.RedisException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.distributedlock.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.distributedlock.spi.support.StoredNote;
+import io.distributedlock.internal.store.StoredNote;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

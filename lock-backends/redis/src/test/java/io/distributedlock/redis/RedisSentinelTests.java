@@ -7,7 +7,7 @@ import io.distributedlock.Lease;
 import io.distributedlock.LockBackendException;
 import io.distributedlock.LockRequest;
 import io.distributedlock.engine.LockEngine;
-import io.distributedlock.testkit.HistoryChecker;
+import io.distributedlock.testkit.internal.HistoryChecker;
 import io.distributedlock.testserver.RedisSentinelExtension;
 import io.lettuce.core.RedisException;
 import java.io.IOException;

@@ -10,7 +10,7 @@ import io.distributedlock.engine.LockEngine;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
 import io.distributedlock.testkit.FaultyLockBackend;
-import io.distributedlock.testkit.HistoryChecker;
+import io.distributedlock.testkit.internal.HistoryChecker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -1,8 +1,8 @@
 package io.distributedlock.zookeeper;
 
 import io.distributedlock.LockMode;
+import io.distributedlock.internal.store.Place;
 import io.distributedlock.spi.LockClaim;
-import io.distributedlock.spi.Place;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,6 +1,6 @@
 package io.distributedlock.zookeeper;
 
-import io.distributedlock.spi.Place;
+import io.distributedlock.internal.store.Place;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package io.distributedlock.zookeeper;
 
-import io.distributedlock.spi.support.Causes;
+import io.distributedlock.internal.store.Causes;
 import java.io.IOException;
 import java.io.Serial;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package io.distributedlock.spi.queue;
 
 import io.distributedlock.internal.Durations;
+import io.distributedlock.internal.store.Causes;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
 import io.distributedlock.spi.Renewal;
 import io.distributedlock.spi.support.Alarms.Alarm;
-import io.distributedlock.spi.support.Causes;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,6 +3,8 @@ package io.distributedlock.spi.support;
 import io.distributedlock.HolderInfo;
 import io.distributedlock.internal.Environment;
 import io.distributedlock.internal.Trials;
+import io.distributedlock.internal.store.Causes;
+import io.distributedlock.internal.store.LaterVersionException;
 import io.distributedlock.spi.LockBackend;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;

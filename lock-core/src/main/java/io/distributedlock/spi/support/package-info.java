@@ -1,7 +1,4 @@
-/**
- * Utilities for backends and integrations: daemon threads, timers, callbacks, retries, error messages and a base class
- * for decorators.
- */
+/** Utilities for backends: the trial lock, periodic cleanup, retries of releases, and a base class for decorators. */
 @NullMarked
 package io.distributedlock.spi.support;
 

@@ -2,8 +2,8 @@ package io.distributedlock.spi.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.distributedlock.internal.store.StoredNote;
 import io.distributedlock.spi.queue.QueueBackend.Stored;
-import io.distributedlock.spi.support.StoredNote;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.distributedlock.HolderInfo;
 import io.distributedlock.LockInfo;
+import io.distributedlock.internal.store.StoredNote;
 import io.distributedlock.simulation.Texts;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.queue.QueueBackend.Stored;
-import io.distributedlock.spi.support.StoredNote;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

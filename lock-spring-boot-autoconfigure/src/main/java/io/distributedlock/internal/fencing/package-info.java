@@ -1,4 +1,4 @@
-/** What the fences for SQL databases and Redis share. Not API. */
+/** What the fences for SQL databases and Redis share, their HTTP errors, and fencing after a forced release. Not API. */
 @NullMarked
 package io.distributedlock.internal.fencing;
 

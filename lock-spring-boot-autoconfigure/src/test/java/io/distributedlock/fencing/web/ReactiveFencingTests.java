@@ -8,6 +8,7 @@ import io.distributedlock.LockRequest;
 import io.distributedlock.engine.LockEngine;
 import io.distributedlock.fencing.FencingToken;
 import io.distributedlock.fencing.StaleTokenException;
+import io.distributedlock.internal.fencing.FencingExceptionHandler;
 import io.distributedlock.memory.InMemoryLockBackend;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.distributedlock.Lease;
 import io.distributedlock.LockManager;
 import io.distributedlock.LockRequest;
-import io.distributedlock.testkit.HistoryChecker;
+import io.distributedlock.testkit.internal.HistoryChecker;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

@@ -3,7 +3,7 @@ package smoke.unusual;
 import io.distributedlock.LockListener;
 import io.distributedlock.engine.LockEngine;
 import io.distributedlock.memory.InMemoryLockBackend;
-import io.distributedlock.observe.LeaseEventPublisher;
+import io.distributedlock.observe.internal.LeaseEventPublisher;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 

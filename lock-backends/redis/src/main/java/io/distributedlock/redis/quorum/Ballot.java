@@ -2,8 +2,8 @@ package io.distributedlock.redis.quorum;
 
 import static java.util.stream.Collectors.joining;
 
+import io.distributedlock.internal.store.Causes;
 import io.distributedlock.spi.support.Alarms;
-import io.distributedlock.spi.support.Causes;
 import io.lettuce.core.RedisException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.distributedlock.redis.quorum;
 
 import io.distributedlock.internal.Durations;
+import io.distributedlock.internal.store.Causes;
 import io.distributedlock.redis.internal.connection.RedisTimeouts;
 import io.distributedlock.spi.BackendStatus;
 import io.distributedlock.spi.LockBackend;
-import io.distributedlock.spi.support.Causes;
 import io.distributedlock.spi.support.LockTrial;
 import java.time.Duration;
 import java.util.ArrayList;

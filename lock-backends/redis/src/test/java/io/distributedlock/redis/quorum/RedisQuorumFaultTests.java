@@ -10,7 +10,7 @@ import io.distributedlock.redis.Retry;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
 import io.distributedlock.spi.Renewal;
-import io.distributedlock.testkit.HistoryChecker;
+import io.distributedlock.testkit.internal.HistoryChecker;
 import io.distributedlock.testserver.RedisNodesExtension;
 import io.distributedlock.testserver.TcpProxy;
 import io.lettuce.core.RedisURI;

@@ -1,11 +1,11 @@
 package io.distributedlock.internal.job.simulation;
 
 import io.distributedlock.LockInfo;
+import io.distributedlock.internal.store.Causes;
 import io.distributedlock.spi.BackendStatus;
 import io.distributedlock.spi.LockBackend;
 import io.distributedlock.spi.queue.QueueBackend.Stored;
 import io.distributedlock.spi.queue.SimulatedQueueBackend;
-import io.distributedlock.spi.support.Causes;
 import io.distributedlock.spi.support.ForwardingLockBackend;
 import java.io.IOException;
 import java.time.Duration;

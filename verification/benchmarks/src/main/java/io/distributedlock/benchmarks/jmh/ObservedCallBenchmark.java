@@ -1,6 +1,6 @@
 package io.distributedlock.benchmarks.jmh;
 
-import io.distributedlock.observe.LockSpanHandler;
+import io.distributedlock.observe.internal.LockSpanHandler;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.tracing.Span;

@@ -1,7 +1,7 @@
 package io.distributedlock.redis.internal.connection;
 
 import io.distributedlock.internal.Backoff;
-import io.distributedlock.spi.support.Causes;
+import io.distributedlock.internal.store.Causes;
 import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.ScriptOutputType;
 import io.lettuce.core.api.async.RedisAsyncCommands;

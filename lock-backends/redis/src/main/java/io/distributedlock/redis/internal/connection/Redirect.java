@@ -1,6 +1,6 @@
 package io.distributedlock.redis.internal.connection;
 
-import io.distributedlock.spi.support.Causes;
+import io.distributedlock.internal.store.Causes;
 import io.lettuce.core.RedisCommandExecutionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

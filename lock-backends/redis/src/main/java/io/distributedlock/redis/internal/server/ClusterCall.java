@@ -2,9 +2,9 @@ package io.distributedlock.redis.internal.server;
 
 import static java.util.function.Function.identity;
 
+import io.distributedlock.internal.store.Causes;
 import io.distributedlock.redis.internal.connection.Redirect;
 import io.distributedlock.redis.internal.connection.Script;
-import io.distributedlock.spi.support.Causes;
 import io.lettuce.core.RedisURI;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -1,8 +1,8 @@
 package io.distributedlock.redis.internal.server;
 
+import io.distributedlock.internal.store.Causes;
 import io.distributedlock.redis.internal.connection.SharedConnection;
 import io.distributedlock.spi.BackendStatus;
-import io.distributedlock.spi.support.Causes;
 import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.api.async.RedisAsyncCommands;
 import java.time.Duration;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.distributedlock.HolderInfo;
 import io.distributedlock.LockInfo;
+import io.distributedlock.internal.store.LaterVersionException;
 import io.distributedlock.simulation.Texts;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
-import io.distributedlock.spi.support.LaterVersionException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
