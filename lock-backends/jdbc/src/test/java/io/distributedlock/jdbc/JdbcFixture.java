@@ -95,7 +95,7 @@ class JdbcFixture implements BackendFixture {
     }
 
     @Override
-    public boolean canDelayAnswers() {
+    public boolean canDelayReplies() {
         return true;
     }
 

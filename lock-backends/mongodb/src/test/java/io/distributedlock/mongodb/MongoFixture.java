@@ -90,7 +90,7 @@ class MongoFixture implements BackendFixture {
     }
 
     @Override
-    public boolean canDelayAnswers() {
+    public boolean canDelayReplies() {
         return true;
     }
 

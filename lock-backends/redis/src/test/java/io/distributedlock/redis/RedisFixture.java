@@ -101,7 +101,7 @@ final class RedisFixture implements BackendFixture {
     }
 
     @Override
-    public boolean canDelayAnswers() {
+    public boolean canDelayReplies() {
         return proxy != null;
     }
 

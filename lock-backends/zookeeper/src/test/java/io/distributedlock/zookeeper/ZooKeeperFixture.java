@@ -102,7 +102,7 @@ class ZooKeeperFixture implements BackendFixture {
     }
 
     @Override
-    public boolean canDelayAnswers() {
+    public boolean canDelayReplies() {
         return true;
     }
 

@@ -140,7 +140,7 @@ abstract class LeaseClauses extends ManagerClauses {
     @Test
     @DisplayName("does not count the delay of a reply as remaining time, after its grant or a renewal")
     void remainingExcludesASlowReply() throws Exception {
-        assumeTrue(both.fixture.canDelayAnswers(), "this fixture cannot delay replies");
+        assumeTrue(both.fixture.canDelayReplies(), "this fixture cannot delay replies");
         Duration leaseTime = both.fixture.baseTimeout();
         Duration delay = leaseTime.dividedBy(12);
         // The engine keeps a margin of at least a tenth of the lease. A proxy's timers are inexact.

@@ -135,7 +135,7 @@ abstract class SemaphoreClauses extends ManagerClauses {
     void admitsCallersWithShortWaits() throws Exception {
         int enough = ATTEMPTS * CALLERS / 30;
         int permits = permitsAcquiredWithShortWaits(SHORT_WAIT);
-        if (permits <= enough && both.fixture.canDelayAnswers()) {
+        if (permits <= enough && both.fixture.canDelayReplies()) {
             // A busy machine adds delays. Retry with longer times, which makes them insignificant.
             permits = permitsAcquiredWithShortWaits(SHORT_WAIT.multipliedBy(4));
         }
@@ -143,7 +143,7 @@ abstract class SemaphoreClauses extends ManagerClauses {
     }
 
     private int permitsAcquiredWithShortWaits(Duration maxWait) throws Exception {
-        if (both.fixture.canDelayAnswers()) {
+        if (both.fixture.canDelayReplies()) {
             both.fixture.delayReplies(maxWait.dividedBy(3));
         }
         List<CompletableFuture<Integer>> callers = new ArrayList<>();

@@ -71,7 +71,7 @@ class InMemoryFixture implements BackendFixture {
     }
 
     @Override
-    public boolean canDelayAnswers() {
+    public boolean canDelayReplies() {
         return true;
     }
 

@@ -126,7 +126,7 @@ final class QuorumFixture implements BackendFixture {
     }
 
     @Override
-    public boolean canDelayAnswers() {
+    public boolean canDelayReplies() {
         return true;
     }
 
