@@ -134,12 +134,18 @@ lane_faults() {
 }
 
 lane_applications() {
-  step "Slow tests of applications, and the released version's programs and settings"
+  step "Slow tests of applications, and the released version's API and settings"
   build "${slow[@]}" verify "${slow_tests[@]}" -Pintegrations \
     -Dsurefire.excludes="$(printf 'io/distributedlock/%s/**,' "${core_packages[@]}" "${other_packages[@]}")"'**/*$*'
-  expect_tests $journal ReleasedProgramTests,CorrectnessWithJpaTests,CoroutineTests,OverlapTests,AloneTests,CoroutineAloneTests
+  expect_tests $journal ReleasedApiTests,CorrectnessWithJpaTests,CoroutineTests,OverlapTests,AloneTests,CoroutineAloneTests
   expect_tests $journal AlwaysLockedTests,CoroutineAlwaysLockedTests,OpenTelemetryAgentTests
   expect_tests $journal ShopOnH2Tests,ShopOnServerTests,OtherSetupTests,EnhancedEntityTests
+
+  step "The released version's recipes, with this version"
+  rm -f $journal
+  .ci/released-recipes -Pcompiled
+  cat $journal >> "$all_journals"
+  expect_tests $journal RecipesTests,KotlinGuideTests,MapLockBackendTests,ShedLockMigrationTests
 }
 
 lane_server-versions() {

@@ -33,11 +33,6 @@ final class Jars {
         return classPath(jar -> isOurs(jar) && isPublished(jar));
     }
 
-    /** Returns the rest of the class path, which both versions run with. */
-    static List<Path> others() {
-        return classPath(jar -> !isOurs(jar));
-    }
-
     private static List<Path> classPath(Predicate<Path> wanted) {
         return Stream.of(CLASS_PATH.split(File.pathSeparator))
                 .map(Path::of)

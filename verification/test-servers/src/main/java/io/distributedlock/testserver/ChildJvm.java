@@ -89,7 +89,8 @@ public final class ChildJvm implements AutoCloseable {
 
     /**
      * Starts a JVM that runs another version of the library, if the property {@code lock.released} names a folder with
-     * its jars. Their classes shadow this build's, except for its test support.
+     * its jars. Their classes shadow this build's, except for its test support. This build's auto-configuration is
+     * left out, since Spring would load the classes that it registers.
      *
      * @param main the class to run
      * @param arguments the arguments of its {@code main}
@@ -97,18 +98,22 @@ public final class ChildJvm implements AutoCloseable {
      * @throws IOException if it cannot be started
      */
     public static ChildJvm startReleased(Class<?> main, String... arguments) throws IOException {
-        return start(List.of(), SMALL, released() + classPath(), main, arguments);
+        return start(List.of(), SMALL, releasedClassPath(), main, arguments);
     }
 
-    private static String released() throws IOException {
+    private static String releasedClassPath() throws IOException {
         String folder = System.getProperty("lock.released", "");
         if (folder.isEmpty()) {
-            return "";
+            return classPath();
         }
         try (Stream<Path> jars = Files.list(Path.of(folder))) {
-            return jars.filter(jar -> jar.getFileName().toString().matches("lock-(?!test).*\\.jar"))
-                    .map(jar -> jar + File.pathSeparator)
-                    .collect(Collectors.joining());
+            return Stream.concat(
+                            jars.filter(jar -> jar.getFileName().toString().matches("lock-(?!test).*\\.jar"))
+                                    .map(Path::toString),
+                            Stream.of(classPath().split(File.pathSeparator))
+                                    .filter(entry -> !entry.matches(
+                                            ".*lock-spring-boot-autoconfigure.target.(classes|lock-.*)")))
+                    .collect(Collectors.joining(File.pathSeparator));
         }
     }
 
