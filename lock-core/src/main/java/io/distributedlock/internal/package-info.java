@@ -1,5 +1,5 @@
 /**
- * Helpers for all modules: clocks, randomness, threads and timers, backoff, the measure of CPU shortage, and the text of
+ * Helpers for all modules: clocks, randomness, threads and timers, backoff, CPU shortage, and the text of
  * durations, messages and plain SQL. Depends on no other package, and is not part of the API.
  */
 @NullMarked

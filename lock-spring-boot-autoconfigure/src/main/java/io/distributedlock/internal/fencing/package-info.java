@@ -1,4 +1,4 @@
-/** What the fences for SQL databases and Redis share, their HTTP errors, and fencing after a forced release. Not API. */
+/** What the fences for SQL databases and Redis share, their HTTP errors, and fencing after a forced release. */
 @NullMarked
 package io.distributedlock.internal.fencing;
 

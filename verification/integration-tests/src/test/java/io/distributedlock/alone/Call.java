@@ -60,7 +60,7 @@ final class Call {
         }
         trace.add(
                 "lockIsFree",
-                scenario.isAbandoned() || scenario.failsBeforeItsFuture()
+                (scenario.isAbandoned() || scenario.failsBeforeItsFuture())
                         ? Trace.eventually(() -> application.isFree(work.lock()))
                         : application.isFree(work.lock()));
         return work.result();
