@@ -7,7 +7,7 @@ import java.net.BindException;
 import java.net.ConnectException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.time.Duration;
@@ -75,9 +75,11 @@ public final class ServerPorts {
                 });
     }
 
+    /** The probe does not listen, so it cannot keep a server from the port if it {@linkplain #awaitClosed lingers}. */
     static boolean isFree(int port) throws IOException {
-        try {
-            new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+        try (Socket probe = new Socket()) {
+            probe.setReuseAddress(true);
+            probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
             return true;
         } catch (BindException inUse) {
             return false;

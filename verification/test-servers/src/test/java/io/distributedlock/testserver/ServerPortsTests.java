@@ -3,6 +3,8 @@ package io.distributedlock.testserver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import org.junit.jupiter.api.Test;
 
 class ServerPortsTests {
@@ -10,6 +12,13 @@ class ServerPortsTests {
     @Test
     void aReservedPortIsNotEphemeral() throws IOException {
         assertThat(ServerPorts.reserve()).isBetween(1_024, 32_767);
+    }
+
+    @Test
+    void aPortWithAListenerIsNotFree() throws IOException {
+        try (ServerSocket server = new ServerSocket(ServerPorts.reserve(), 1, InetAddress.getLoopbackAddress())) {
+            assertThat(ServerPorts.isFree(server.getLocalPort())).isFalse();
+        }
     }
 
     @Test
