@@ -37,6 +37,7 @@ class RedisPausedTests extends AbstractRedisTests {
     }
 
     @Test
+    @Tag("timing")
     void aClaimThatWasNeverSentNeedsNoRelease() {
         RedisLockBackend usual = closedAfterTheTest(redis.backend());
         LockClaim claim = claim("a", LONG, Duration.ZERO);

@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,6 +111,7 @@ class RedisProxyTests extends AbstractRedisTests {
     }
 
     @Test
+    @Tag("timing")
     void aNewConnectionIsProbedAgain() throws IOException {
         List<LockGrant> grants = acquireAtOnce();
         await().until(() -> isRenewedInBatches(grants));
