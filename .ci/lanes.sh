@@ -190,8 +190,8 @@ lane_spring-boot() {
   with_boot 4.2.1 $full,DifferentialTests,SbomTests -Dsmoke.peer=3.5.16 "${aot[@]}"
   if $all; then
     with_boot 3.4.13 UnsupportedVersionTests -pl minimal -Pboot3 -Dspring-boot.aot.skip
-    with_boot 4.0.11 $small -pl links,minimal
-    with_boot 4.1.4 $small -pl links,minimal
+    with_boot 4.0.10 $small -pl links,minimal
+    with_boot 4.1.3 $small -pl links,minimal
   fi
 }
 
