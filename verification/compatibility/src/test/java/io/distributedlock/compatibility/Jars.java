@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The jars of both versions. */
@@ -30,13 +29,9 @@ final class Jars {
 
     /** Returns the jars that this build will publish. */
     static List<Path> built() {
-        return classPath(jar -> isOurs(jar) && isPublished(jar));
-    }
-
-    private static List<Path> classPath(Predicate<Path> wanted) {
         return Stream.of(CLASS_PATH.split(File.pathSeparator))
                 .map(Path::of)
-                .filter(wanted)
+                .filter(jar -> isOurs(jar) && isPublished(jar))
                 .toList();
     }
 
