@@ -367,10 +367,7 @@ class CommitCheckTests {
     }
 
     private static void awaitLoss(Lease lease) {
-        await().atMost(Duration.ofSeconds(30))
-                .pollInSameThread()
-                .pollInterval(Duration.ofMillis(10))
-                .until(() -> !lease.isHeld());
+        await().atMost(Duration.ofSeconds(30)).pollInSameThread().until(() -> !lease.isHeld());
     }
 
     @Test

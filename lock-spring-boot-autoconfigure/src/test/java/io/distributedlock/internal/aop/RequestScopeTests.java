@@ -16,7 +16,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.TimeZone;
@@ -137,7 +136,7 @@ class RequestScopeTests {
         try (other) {
             int before = dispatched.get();
             response = get(path);
-            await().pollInterval(Duration.ofMillis(10)).until(() -> dispatched.get() > before);
+            await().until(() -> dispatched.get() > before);
         }
         return response.get(30, TimeUnit.SECONDS).body();
     }
