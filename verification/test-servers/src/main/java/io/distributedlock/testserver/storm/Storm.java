@@ -238,13 +238,10 @@ public final class Storm implements AutoCloseable {
                 .toList();
     }
 
-    /** The released version does not pause its claims after a failover. */
     private Set<String> unawareOf(Loss loss) {
-        return Stream.concat(
-                        instances.stream().filter(Instance::isReleased).map(Instance::process),
-                        absences.stream()
-                                .filter(absence -> loss.overlaps(absence.from(), absence.until()))
-                                .map(Absence::process))
+        return absences.stream()
+                .filter(absence -> loss.overlaps(absence.from(), absence.until()))
+                .map(Absence::process)
                 .collect(Collectors.toSet());
     }
 
