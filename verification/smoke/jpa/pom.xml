@@ -111,7 +111,7 @@
                                 <root>${project.basedir}/../../jpa-tests/src/test/java</root>
                             </compileSourceRoots>
                             <testExcludes>
-                                <testExclude>**/ShopOnServerTests.java</testExclude>
+                                <testExclude>**/*OnServerTests.java</testExclude>
                             </testExcludes>
                         </configuration>
                     </execution>

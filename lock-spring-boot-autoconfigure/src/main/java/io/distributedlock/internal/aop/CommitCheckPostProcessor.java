@@ -1,12 +1,14 @@
 package io.distributedlock.internal.aop;
 
 import io.distributedlock.engine.LockEngine;
+import io.distributedlock.internal.jpa.FreshReads;
 import java.util.ArrayList;
 import java.util.function.Supplier;
 import org.springframework.beans.factory.support.MergedBeanDefinitionPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.TransactionExecutionListener;
 
@@ -21,9 +23,11 @@ import org.springframework.transaction.TransactionExecutionListener;
 public final class CommitCheckPostProcessor implements MergedBeanDefinitionPostProcessor, PriorityOrdered {
 
     private final Supplier<CommitCheck> check;
+    private final Supplier<FreshReads> reads;
 
-    public CommitCheckPostProcessor(Supplier<CommitCheck> check) {
+    public CommitCheckPostProcessor(Supplier<CommitCheck> check, Supplier<FreshReads> reads) {
         this.check = check;
+        this.reads = reads;
     }
 
     @Override
@@ -56,6 +60,12 @@ public final class CommitCheckPostProcessor implements MergedBeanDefinitionPostP
         }
         if (!manager.getTransactionExecutionListeners().contains(check.get())) {
             add(manager, check.get());
+        }
+        FreshTransactions fresh = new FreshTransactions(reads.get());
+        if (bean instanceof PlatformTransactionManager
+                && reads.get().concernHibernate()
+                && !manager.getTransactionExecutionListeners().contains(fresh)) {
+            add(manager, fresh);
         }
         if (bean instanceof ReactiveTransactionManager
                 && manager.getTransactionExecutionListeners().stream()

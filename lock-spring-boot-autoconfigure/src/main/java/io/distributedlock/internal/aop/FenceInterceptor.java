@@ -59,6 +59,7 @@ public final class FenceInterceptor implements MethodInterceptor {
         }
         LockScope scope = LockScope.innermost();
         if (scope != null && scope.locked().equals(locked)) {
+            freshReads.catchUp(scope.leases().all());
             scope.checkBeforeMethod();
         }
         return proceedInCall(call);

@@ -19,6 +19,7 @@ import io.distributedlock.LossReason;
 import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.OnLoss;
 import io.distributedlock.engine.LockEngine;
+import io.distributedlock.internal.jpa.FreshReads;
 import io.distributedlock.memory.InMemoryLockBackend;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -442,7 +443,8 @@ class CommitCheckTests {
             assertThat(manager.getTransactionExecutionListeners())
                     .filteredOn(CommitCheck.class::isInstance)
                     .hasSize(1);
-            new CommitCheckPostProcessor(() -> context.getBean(CommitCheck.class))
+            new CommitCheckPostProcessor(
+                            () -> context.getBean(CommitCheck.class), () -> context.getBean(FreshReads.class))
                     .postProcessAfterInitialization(manager, "again");
             assertThat(manager.getTransactionExecutionListeners())
                     .filteredOn(CommitCheck.class::isInstance)

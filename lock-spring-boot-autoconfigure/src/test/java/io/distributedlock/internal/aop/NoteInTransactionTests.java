@@ -117,7 +117,8 @@ class NoteInTransactionTests {
                         beans.getBeanProvider(TransactionAttributeSource.class), new FreshReads(false, null)));
         beans.registerSingleton("locks", locks);
         CommitCheck check = new CommitCheck(beans.getBeanProvider(LockManager.class));
-        CommitCheckPostProcessor processor = new CommitCheckPostProcessor(() -> check);
+        CommitCheckPostProcessor processor =
+                new CommitCheckPostProcessor(() -> check, () -> new FreshReads(false, null));
         processor.postProcessAfterInitialization(locks, "locks");
         processor.postProcessAfterInitialization(transactions, "transactions");
     }

@@ -1,0 +1,127 @@
+package io.distributedlock.internal.jpa;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Savepoint;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.hibernate.dialect.Dialect;
+import org.hibernate.dialect.MySQLDialect;
+import org.hibernate.dialect.PostgreSQLDialect;
+import org.hibernate.engine.spi.SessionImplementor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The facts of a database that tell whether a connection must be asked for its {@link Place}. They are read at its
+ * first use, and afterwards only at a lock, because an application may add a policy or schema while it runs.
+ *
+ * @param hasSetups whether a mapped table has a policy, or exists in two schemas
+ * @param probe PostgreSQL's query for the setup
+ */
+record Database(
+        boolean isReplica, boolean hasSetups, @Nullable String probe, long readAtNanos) {
+
+    private static final Duration KNOWN_FOR = Duration.ofMinutes(1);
+
+    /** Returns the probe, with each setting that a policy or function reads. No row if the setup does not matter. */
+    private static final String POSTGRES_PROBE = """
+            with mapped as (select oid, relname from pg_class where lower(relname) = any(?) and oid >= 16384
+                and relkind in ('r', 'p', 'v', 'm', 'f') and relpersistence <> 't'),
+              policies as (select pg_get_expr(polqual, polrelid) code from pg_policy join mapped m on m.oid = polrelid),
+              functions as (select coalesce(nullif(prosrc, ''), pg_get_functiondef(oid)) code from pg_proc
+                where oid >= 16384 and prorettype <> 'trigger'::regtype and exists (select from policies)),
+              settings as (select (regexp_matches(code, 'current_setting\\W+(\\w+\\.[\\w.]+)', 'gi'))[1] setting
+                from (table policies union table functions) codes)
+            select concat('select row(current_user, current_schemas(false)',
+              string_agg(distinct format(', nullif(current_setting(%L, true), %L)', setting, ''), ''), ')::text')
+            from settings
+            having exists (select from policies) or (select count(*) > count(distinct relname) from mapped)""";
+
+    private static final String REPEATED_TABLES =
+            "select lower(table_name) from information_schema.tables group by table_name having count(*) > 1";
+
+    private static final Map<List<Object>, Database> KNOWN = new ConcurrentHashMap<>();
+
+    static Database of(Object address, SessionImplementor session, Connection connection, boolean isAtLock)
+            throws SQLException {
+        List<Object> key = List.of(session.getFactory().getUuid(), address);
+        Database known = KNOWN.get(key);
+        // While one lock reads the facts, the others keep the old ones.
+        if (known == null || (isAtLock && known.isOld() && KNOWN.replace(key, known, known.asOfNow()))) {
+            known = read(session, connection);
+            KNOWN.put(key, known);
+        }
+        return known;
+    }
+
+    private boolean isOld() {
+        return System.nanoTime() - readAtNanos > KNOWN_FOR.toNanos();
+    }
+
+    private Database asOfNow() {
+        return new Database(isReplica, hasSetups, probe, System.nanoTime());
+    }
+
+    private static Database read(SessionImplementor session, Connection connection) throws SQLException {
+        Dialect dialect = session.getJdbcServices().getDialect();
+        String replicaQuery = dialect instanceof PostgreSQLDialect
+                ? "select pg_is_in_recovery()::int"
+                : dialect instanceof MySQLDialect ? "select @@read_only or @@innodb_read_only" : null;
+        boolean isReplica = replicaQuery != null
+                && !SessionRefresh.keepsItsConnection(session)
+                && List.of("1").equals(tryQuery(session, connection, replicaQuery));
+        if (dialect instanceof MySQLDialect) { // its schemas are catalogs, which the driver knows
+            return new Database(isReplica, false, null, System.nanoTime());
+        }
+        List<String> tables = Tables.namesOf(session.getFactory());
+        List<String> probe = dialect instanceof PostgreSQLDialect
+                ? tryQuery(session, connection, POSTGRES_PROBE, (Object) tables.toArray(String[]::new))
+                : null;
+        if (probe != null) {
+            return new Database(
+                    isReplica, !probe.isEmpty(), probe.isEmpty() ? null : probe.getFirst(), System.nanoTime());
+        }
+        List<String> repeated = tryQuery(session, connection, REPEATED_TABLES);
+        return new Database(
+                isReplica, repeated == null || repeated.stream().anyMatch(tables::contains), null, System.nanoTime());
+    }
+
+    @Nullable
+    String setupOf(Connection connection) throws SQLException {
+        return probe != null ? query(connection, probe).getFirst() : hasSetups ? connection.getSchema() : null;
+    }
+
+    /** Returns {@code null} if the database refuses the query, which must not abort the application's transaction. */
+    private static @Nullable List<String> tryQuery(
+            SessionImplementor session, Connection connection, String query, Object... parameters) throws SQLException {
+        Savepoint before = Tables.savepoint(session, connection);
+        try {
+            return query(connection, query, parameters);
+        } catch (SQLException e) {
+            if (before != null) {
+                connection.rollback(before);
+            }
+            return null;
+        }
+    }
+
+    private static List<String> query(Connection connection, String query, Object... parameters) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(query)) {
+            for (int i = 0; i < parameters.length; i++) {
+                statement.setObject(i + 1, parameters[i]);
+            }
+            List<String> values = new ArrayList<>();
+            try (ResultSet result = statement.executeQuery()) {
+                while (result.next()) {
+                    values.add(result.getString(1));
+                }
+            }
+            return values;
+        }
+    }
+}

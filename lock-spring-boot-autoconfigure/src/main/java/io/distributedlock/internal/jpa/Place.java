@@ -1,0 +1,43 @@
+package io.distributedlock.internal.jpa;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import org.hibernate.engine.spi.SessionImplementor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What decides which rows a connection sees. It is observed, so it does not matter which router, listener or aspect has
+ * set it up.
+ *
+ * @param setup the schema, and on PostgreSQL the role and the settings of policies; {@code null} where none matters
+ */
+record Place(
+        String url,
+        String catalog,
+        boolean isReplica,
+        @Nullable String setup) {
+
+    static final Place UNKNOWN = new Place("", "", false, "");
+
+    /** @param isAtLock whether the facts of the database may be read again */
+    static Place of(SessionImplementor session, Connection connection, boolean isAtLock) {
+        try {
+            String url = String.valueOf(connection.getMetaData().getURL()).split("\\?", 2)[0];
+            String catalog = String.valueOf(connection.getCatalog());
+            Database database = Database.of(List.of(url, catalog), session, connection, isAtLock);
+            return new Place(url, catalog, database.isReplica(), database.setupOf(connection));
+        } catch (SQLException | RuntimeException e) { // as in a transaction that has failed
+            return UNKNOWN;
+        }
+    }
+
+    /** Whether a read at the other place shows the rows that were read at this one. */
+    boolean isShownBy(Place other) {
+        return !equals(UNKNOWN)
+                && (isReplica || url.equals(other.url))
+                && catalog.equals(other.catalog)
+                && Objects.equals(setup, other.setup);
+    }
+}

@@ -1,0 +1,115 @@
+package io.distributedlock.internal.jpa;
+
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.hibernate.engine.spi.SessionImplementor;
+import org.hibernate.internal.util.collections.Stack;
+import org.hibernate.persister.entity.EntityPersister;
+import org.hibernate.query.CommonQueryContract;
+import org.hibernate.query.NativeQuery;
+import org.hibernate.query.spi.DomainQueryExecutionContext;
+import org.hibernate.sql.exec.spi.ExecutionContext;
+import org.hibernate.sql.results.jdbc.spi.JdbcValuesSourceProcessingState;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * The statement whose rows a session is reading. No event names it, so this class, and no other, reads private fields
+ * of Hibernate. It finds them by their types. If one is missing, it knows less, and does not throw.
+ *
+ * @param state Hibernate's state of the statement; {@code null} if there is none
+ * @param isVisible false if this version of Hibernate hides its statements
+ */
+record RunningQuery(@Nullable Object state, boolean isVisible) {
+
+    private static final Pattern ALL_COLUMNS = Pattern.compile(
+            "(?is)\\s*select\\s+(?:distinct\\s+)?(?:\\w+\\.)?\\*\\s+from\\s+([\\w.\"`]++)(?!.*\\bunion\\b)");
+
+    private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
+        @Override
+        protected List<Field> computeValue(Class<?> type) {
+            List<Field> fields = new ArrayList<>();
+            ReflectionUtils.doWithFields(type, fields::add, Field::trySetAccessible);
+            return fields;
+        }
+    };
+
+    static RunningQuery of(SessionImplementor session) {
+        try {
+            Stack<?> loads = fieldOf(session.getPersistenceContextInternal().getLoadContexts(), Stack.class);
+            return new RunningQuery(loads == null ? null : loads.getCurrent(), loads != null);
+        } catch (LinkageError e) {
+            return new RunningQuery(null, false);
+        }
+    }
+
+    /** Returns a view that grows with each collection that the statement fills; {@code null} before the first. */
+    @Nullable
+    Collection<?> loadingCollections() {
+        Map<?, ?> byKey = state == null ? null : fieldOf(state, Map.class);
+        return byKey == null ? null : byKey.values();
+    }
+
+    /** Tells which types of entities get the plain columns of their table. The result does not keep the query. */
+    Predicate<EntityPersister> copiesRows() {
+        if (state == null) { // the second-level cache, or else a stored procedure
+            return isVisible ? EntityPersister::canReadFromCache : _ -> true;
+        }
+        Object source = source(state);
+        if (source instanceof NativeQuery<?> query) {
+            Matcher plain = ALL_COLUMNS.matcher(query.getQueryString());
+            String table = plain.lookingAt() ? plain.group(1) : null;
+            return type -> type.getMappedTableDetails().getTableName().equalsIgnoreCase(table);
+        }
+        return _ -> true;
+    }
+
+    /** Tells by their attributes' names which of the fetched collections get all their elements. */
+    Predicate<String> fetchesWhole() {
+        Object source = state == null ? this : source(state);
+        String type = source.getClass().getName();
+        if (type.startsWith("org.hibernate.loader.") || type.startsWith("org.hibernate.sql.exec.internal.")) {
+            return _ -> true; // a load by key
+        }
+        try {
+            return FetchConditions.leaveWhole(source);
+        } catch (RuntimeException | LinkageError otherSyntaxTree) {
+            return _ -> false;
+        }
+    }
+
+    /** Returns the application's query, or else the innermost context of the statement. */
+    private static Object source(Object state) {
+        Object inner = state;
+        try {
+            Object wrapped = ((JdbcValuesSourceProcessingState) state).getExecutionContext();
+            while (wrapped != null) {
+                inner = wrapped;
+                wrapped = inner instanceof CommonQueryContract ? null : wrappedBy(inner);
+            }
+            return inner;
+        } catch (ClassCastException | LinkageError e) {
+            return state;
+        }
+    }
+
+    private static @Nullable Object wrappedBy(Object context) {
+        Object query = fieldOf(context, DomainQueryExecutionContext.class);
+        return query == null ? fieldOf(context, ExecutionContext.class) : query;
+    }
+
+    private static <T> @Nullable T fieldOf(Object owner, Class<T> type) {
+        for (Field field : FIELDS.get(owner.getClass())) {
+            if (type.isAssignableFrom(field.getType())) {
+                return type.cast(ReflectionUtils.getField(field, owner));
+            }
+        }
+        return null;
+    }
+}
