@@ -140,6 +140,7 @@ lane_applications() {
   expect_tests $journal ReleasedApiTests,CorrectnessWithJpaTests,CoroutineTests,OverlapTests,AloneTests,CoroutineAloneTests
   expect_tests $journal AlwaysLockedTests,CoroutineAlwaysLockedTests,OpenTelemetryAgentTests
   expect_tests $journal ShopOnH2Tests,ShopOnServerTests,OtherSetupTests,EnhancedEntityTests
+  expect_tests $journal GeneratedOnH2Tests,GeneratedOnServerTests,PlacesOnServerTests,PrivateFieldsTests
 
   step "The released version's recipes, with this version"
   rm -f $journal
@@ -184,7 +185,7 @@ lane_spring-boot() {
   full+=,KafkaRecipeTests,JmsRecipeTests
   full+=,ForeignPropertyTests,NextRequestTests,TomcatHolderTests,JettyHolderTests,DoubleClickTests,ParallelCallsTests,ReadmeTests
   boot3=$full,AloneTests,CoroutineAloneTests,AlwaysLockedTests,CoroutineAlwaysLockedTests,DestroyedJobTests
-  boot3+=,ShopOnH2Tests,OtherSetupTests,TenantTests,EnhancedEntityTests,HibernateLinksTests
+  boot3+=,ShopOnH2Tests,OtherSetupTests,TenantTests,EnhancedEntityTests,HibernateLinksTests,GeneratedOnH2Tests,PlacesOnH2Tests
   if $all; then aot=(-Paot); boot3+=,DifferentialTests; else aot=(); fi
   with_boot 3.5.16 $boot3 "${aot[@]}"
   with_boot 4.2.1 $full,DifferentialTests,SbomTests -Dsmoke.peer=3.5.16 "${aot[@]}"

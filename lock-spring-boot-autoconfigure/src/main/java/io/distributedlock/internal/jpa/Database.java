@@ -43,7 +43,7 @@ record Database(
             having exists (select from policies) or (select count(*) > count(distinct relname) from mapped)""";
 
     private static final String REPEATED_TABLES =
-            "select lower(table_name) from information_schema.tables group by table_name having count(*) > 1";
+            "select lower(table_name) from information_schema.tables group by lower(table_name) having count(*) > 1";
 
     private static final Map<List<Object>, Database> KNOWN = new ConcurrentHashMap<>();
 
@@ -82,7 +82,7 @@ record Database(
         List<String> probe = dialect instanceof PostgreSQLDialect
                 ? tryQuery(session, connection, POSTGRES_PROBE, (Object) tables.toArray(String[]::new))
                 : null;
-        if (probe != null) {
+        if (probe != null && (probe.isEmpty() || tryQuery(session, connection, probe.getFirst()) != null)) {
             return new Database(
                     isReplica, !probe.isEmpty(), probe.isEmpty() ? null : probe.getFirst(), System.nanoTime());
         }

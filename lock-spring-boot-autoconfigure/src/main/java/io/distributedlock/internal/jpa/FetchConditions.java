@@ -8,6 +8,9 @@ import java.util.stream.Collectors;
 import org.hibernate.query.spi.SqmQuery;
 import org.hibernate.query.sqm.internal.SqmPathVisitor;
 import org.hibernate.query.sqm.tree.SqmJoinType;
+import org.hibernate.query.sqm.tree.domain.SqmEntityValuedSimplePath;
+import org.hibernate.query.sqm.tree.domain.SqmFkExpression;
+import org.hibernate.query.sqm.tree.domain.SqmPath;
 import org.hibernate.query.sqm.tree.domain.SqmPluralValuedSimplePath;
 import org.hibernate.query.sqm.tree.from.SqmAttributeJoin;
 import org.hibernate.query.sqm.tree.from.SqmEntityJoin;
@@ -16,6 +19,7 @@ import org.hibernate.query.sqm.tree.from.SqmJoin;
 import org.hibernate.query.sqm.tree.predicate.SqmPredicate;
 import org.hibernate.query.sqm.tree.select.SqmQuerySpec;
 import org.hibernate.query.sqm.tree.select.SqmSelectStatement;
+import org.hibernate.query.sqm.tree.select.SqmSubQuery;
 import org.hibernate.spi.NavigablePath;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +42,12 @@ final class FetchConditions {
         FetchConditions found = new FetchConditions();
         found.addPaths(spec.getRestriction());
         found.addPaths(spec.getHavingClausePredicate());
+        spec.getSortSpecifications()
+                .forEach(order -> order.getSortExpression().accept(new SqmPathVisitor(path -> {
+                    if (path.getLhs() instanceof SqmEntityValuedSimplePath) { // an implicit inner join
+                        found.narrowed.add(path.getNavigablePath());
+                    }
+                })));
         spec.getFromClause().getRoots().forEach(found::addJoins);
         Set<String> partial = found.fetches.stream()
                 .filter(fetch -> found.narrowed.stream().anyMatch(fetch.getNavigablePath()::isParentOrEqual))
@@ -53,7 +63,7 @@ final class FetchConditions {
                 if (part.isFetched()) {
                     fetches.add(part);
                 }
-                if (join.getSqmJoinType() == SqmJoinType.INNER
+                if (join.getSqmJoinType() != SqmJoinType.LEFT
                         && (!part.isFetched() || part.getAttribute().isCollection())) {
                     narrowed.add(from.getNavigablePath());
                 }
@@ -69,11 +79,25 @@ final class FetchConditions {
 
     private void addPaths(@Nullable SqmPredicate condition) {
         if (condition != null) {
-            condition.accept(new SqmPathVisitor(path -> {
-                // As in "is not empty", which has its own subquery, and so concerns only the owner.
-                NavigablePath tested = path.getNavigablePath();
-                narrowed.add(path instanceof SqmPluralValuedSimplePath ? tested.getParent() : tested);
-            }));
+            condition.accept(new SqmPathVisitor(this::addPath) {
+                @Override
+                public Object visitFkExpression(SqmFkExpression<?> key) {
+                    addPath(key);
+                    return key;
+                }
+
+                @Override
+                public Object visitSubQueryExpression(SqmSubQuery<?> query) {
+                    query.getCorrelatedJoins().forEach(join -> addPath((SqmPath<?>) join));
+                    return super.visitSubQueryExpression(query);
+                }
+            });
         }
+    }
+
+    /** A whole collection, as in "is not empty", has its own subquery, and so concerns only its owner. */
+    private void addPath(SqmPath<?> path) {
+        NavigablePath tested = path.getNavigablePath();
+        narrowed.add(path instanceof SqmPluralValuedSimplePath ? tested.getParent() : tested);
     }
 }

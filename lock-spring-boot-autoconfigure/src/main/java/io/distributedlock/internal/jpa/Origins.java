@@ -3,22 +3,24 @@ package io.distributedlock.internal.jpa;
 import java.io.Serializable;
 import java.lang.ref.WeakReference;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Predicate;
 import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
 import org.hibernate.engine.spi.EntityEntry;
-import org.hibernate.engine.spi.PersistenceContext;
+import org.hibernate.engine.spi.EntityKey;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.event.spi.PostLoadEvent;
+import org.hibernate.event.spi.PreLoadEvent;
 import org.hibernate.persister.entity.EntityPersister;
 import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Where the values of a session come from, because only a copy of a table's row may be updated from that row. It is a
- * property of its session. Its keys are weak, so that a session that is cleared keeps nothing.
+ * property of its session. It keeps few entities alive after the session has been cleared.
  */
 @SuppressWarnings({"serial", "UndefinedEquals"}) // only Serializable properties are accepted; arrays count by identity
 final class Origins implements Serializable {
@@ -49,8 +51,11 @@ final class Origins implements Serializable {
 
     private final transient Set<EntityEntry> computed = Collections.newSetFromMap(new WeakHashMap<>());
 
-    /** Hibernate keeps no loaded state for these. */
-    private final transient Map<EntityEntry, Object[]> readOnly = new WeakHashMap<>();
+    /** The loaded states of the entities that this session has inserted, also after an update. */
+    private final transient Set<Object[]> created = Collections.newSetFromMap(new WeakHashMap<>());
+
+    /** The first states that were loaded. Hibernate keeps none for a read-only entity. */
+    private final transient Map<EntityKey, Object[]> firstStates = new HashMap<>();
 
     /** A query uses one event for all its rows. */
     private transient WeakReference<@Nullable PostLoadEvent> latestEvent = new WeakReference<>(null);
@@ -83,6 +88,16 @@ final class Origins implements Serializable {
         return origins;
     }
 
+    void loading(PreLoadEvent event) {
+        collections.rowIsLoading();
+        if (session.getPersistenceContextInternal().getNumberOfManagedEntities() == 0) {
+            firstStates.clear();
+        }
+        if (firstStates.size() < Selection.MOST_ENTITIES) {
+            firstStates.put(session.generateEntityKey(event.getId(), event.getPersister()), event.getState());
+        }
+    }
+
     @SuppressWarnings("ReferenceEquality")
     void loaded(PostLoadEvent event) {
         collections.rowsAreLoaded();
@@ -90,34 +105,21 @@ final class Origins implements Serializable {
             latestEvent = new WeakReference<>(event);
             copiesRows = RunningQuery.of(session).copiesRows();
         }
-        PersistenceContext context = session.getPersistenceContextInternal();
-        boolean isCopy = copiesRows.test(event.getPersister());
-        if (isCopy && context.getNumberOfManagedEntities() > Selection.MOST_ENTITIES) {
-            return;
-        }
-        EntityEntry entry = context.getEntry(event.getEntity());
-        if (entry == null || !event.getPersister().isMutable()) {
-            return;
-        }
-        if (!isCopy) {
-            computed.add(entry);
-        } else if (entry.getLoadedState() == null && readOnly.size() < Selection.MOST_ENTITIES) {
-            Object[] state = event.getPersister().getValues(event.getEntity());
-            Type[] types = event.getPersister().getPropertyTypes();
-            for (int i = 0; i < state.length; i++) { // a copy of a mutable value would cost too much
-                state[i] = types[i].isMutable() ? LazyPropertyInitializer.UNFETCHED_PROPERTY : state[i];
-            }
-            readOnly.put(entry, state);
+        if (!copiesRows.test(event.getPersister())) {
+            computed.add(session.getPersistenceContextInternal().getEntry(event.getEntity()));
         }
     }
 
     void inserting(Object[] state) {
         writes.put(state, Write.OWN_INSERT);
-        collections.created(state);
+        created.add(state);
     }
 
-    void updating(Object[] state) {
+    void updating(Object @Nullable [] old, Object[] state) {
         writes.put(state, Write.OWN_UPDATE);
+        if (created.remove(old)) {
+            created.add(state);
+        }
     }
 
     void changedByAnother(EntityEntry entry) {
@@ -131,7 +133,19 @@ final class Origins implements Serializable {
 
     /** Returns {@code null} for a read-only entity whose changes in memory cannot be recognized. */
     Object @Nullable [] loadedStateOf(EntityEntry entry) {
-        return entry.getLoadedState() == null ? readOnly.get(entry) : entry.getLoadedState();
+        if (entry.getLoadedState() != null) {
+            return entry.getLoadedState();
+        }
+        Object[] state = firstStates.get(entry.getEntityKey());
+        Type[] types = entry.getPersister().getPropertyTypes();
+        for (int i = 0; state != null && i < state.length; i++) { // the entity shares its mutable values
+            state[i] = types[i].isMutable() ? LazyPropertyInitializer.UNFETCHED_PROPERTY : state[i];
+        }
+        return state;
+    }
+
+    boolean hasCreated(EntityEntry entry) {
+        return created.contains(entry.getLoadedState());
     }
 
     boolean mayBeComputed(EntityEntry entry) {

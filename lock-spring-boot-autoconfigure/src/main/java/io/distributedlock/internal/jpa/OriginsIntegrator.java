@@ -28,10 +28,9 @@ public final class OriginsIntegrator implements Integrator {
         }
         EventListenerRegistry events = factory.getEventEngine().getListenerRegistry();
         events.getEventListenerGroup(EventType.PRE_LOAD)
-                .appendListener(event -> tell(event.getSession(), origins -> origins.collections.rowIsLoading()));
-        // First, because the application's @PostLoad may change the entity, or run a query.
+                .appendListener(event -> tell(event.getSession(), origins -> origins.loading(event)));
         events.getEventListenerGroup(EventType.POST_LOAD)
-                .prependListener(event -> tell(event.getSession(), origins -> origins.loaded(event)));
+                .appendListener(event -> tell(event.getSession(), origins -> origins.loaded(event)));
         events.getEventListenerGroup(EventType.INIT_COLLECTION)
                 .prependListener(event -> tell(event.getSession(), origins -> origins.collections.initializing(event)));
         events.getEventListenerGroup(EventType.INIT_COLLECTION)
@@ -41,7 +40,7 @@ public final class OriginsIntegrator implements Integrator {
             return false; // no veto
         });
         events.getEventListenerGroup(EventType.PRE_UPDATE).appendListener(event -> {
-            tell(sessionOf(event), origins -> origins.updating(event.getState()));
+            tell(sessionOf(event), origins -> origins.updating(event.getOldState(), event.getState()));
             return false;
         });
     }

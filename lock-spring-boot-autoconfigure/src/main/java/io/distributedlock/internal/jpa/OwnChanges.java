@@ -11,6 +11,7 @@ import org.hibernate.collection.spi.PersistentCollection;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.EntityKey;
 import org.hibernate.engine.spi.SessionImplementor;
+import org.hibernate.metamodel.mapping.EntityValuedModelPart;
 import org.hibernate.persister.collection.CollectionPersister;
 import org.hibernate.persister.entity.EntityPersister;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,7 @@ record OwnChanges(SessionImplementor session, Origins origins) {
     record Difference(Map<EntityKey, @Nullable Object> own, boolean hasOthers) {}
 
     Difference between(CollectionPersister type, PersistentCollection<?> collection, PersistentCollection<?> stored) {
-        EntityPersister elements = type.getElementPersister();
+        EntityPersister elements = elementTypeOf(type);
         Map<EntityKey, Object> listed = byKey(elements, elementsOf(collection));
         Set<EntityKey> inTable = byKey(elements, elementsOf(stored)).keySet();
         Set<EntityKey> atFirst =
@@ -43,10 +44,12 @@ record OwnChanges(SessionImplementor session, Origins origins) {
         Map<EntityKey, @Nullable Object> own = new HashMap<>();
         for (EntityKey key : differing) {
             Object element = listed.get(key);
-            Write write = origins.lastWriteOf(entryOf(key, element));
+            EntityEntry entry = entryOf(key, element);
+            Write write = origins.lastWriteOf(entry);
             boolean isOwn = (element != null && !session.contains(element))
                     || (followsElements && write != Write.NONE)
-                    || (isOnlyInMemory && listed.containsKey(key) != atFirst.contains(key));
+                    || (isOnlyInMemory
+                            && (element == null ? entry != null && atFirst.contains(key) : !atFirst.contains(key)));
             if (isOwn && write != Write.BY_ANOTHER) {
                 own.put(key, element);
             }
@@ -59,7 +62,7 @@ record OwnChanges(SessionImplementor session, Origins origins) {
     void repeat(Map<EntityKey, @Nullable Object> own, CollectionPersister type, PersistentCollection<?> fresh) {
         if (!own.isEmpty()) {
             Collection<Object> all = (Collection<Object>) fresh;
-            all.removeIf(element -> own.containsKey(keyOf(type.getElementPersister(), element)));
+            all.removeIf(element -> own.containsKey(keyOf(elementTypeOf(type), element)));
             own.values().stream().filter(element -> element != null).forEach(all::add);
             fresh.clearDirty();
             session.getPersistenceContext().getCollectionEntry(fresh).postInitialize(fresh, session); // no orphans
@@ -77,11 +80,17 @@ record OwnChanges(SessionImplementor session, Origins origins) {
     }
 
     /** The session no longer finds an entity whose row another has deleted by its key. */
-    private @Nullable EntityEntry entryOf(EntityKey key, @Nullable Object known) {
+    private @Nullable EntityEntry entryOf(@Nullable EntityKey key, @Nullable Object known) {
         Object entity = known != null && Hibernate.isInitialized(known)
                 ? Hibernate.unproxy(known)
-                : session.getPersistenceContext().getEntity(key);
+                : key == null ? null : session.getPersistenceContext().getEntity(key);
         return entity == null ? null : session.getPersistenceContext().getEntry(entity);
+    }
+
+    private static EntityPersister elementTypeOf(CollectionPersister type) {
+        EntityValuedModelPart element =
+                (EntityValuedModelPart) type.getAttributeMapping().getElementDescriptor();
+        return element.getEntityMappingType().getEntityPersister();
     }
 
     private static Collection<?> elementsOf(PersistentCollection<?> collection) {
@@ -91,18 +100,16 @@ record OwnChanges(SessionImplementor session, Origins origins) {
     private Map<EntityKey, Object> byKey(EntityPersister type, Collection<?> entities) {
         Map<EntityKey, Object> byKey = new HashMap<>();
         for (Object entity : entities) {
-            if (entity != null && idOf(entity) != null) {
-                byKey.put(keyOf(type, entity), entity);
+            EntityKey key = entity == null ? null : keyOf(type, entity);
+            if (key != null) {
+                byKey.put(key, entity);
             }
         }
         return byKey;
     }
 
-    private EntityKey keyOf(EntityPersister type, Object entity) {
-        return session.generateEntityKey(idOf(entity), type);
-    }
-
-    private @Nullable Object idOf(Object entity) {
-        return session.getFactory().getPersistenceUnitUtil().getIdentifier(entity);
+    private @Nullable EntityKey keyOf(EntityPersister type, Object entity) {
+        Object id = session.getFactory().getPersistenceUnitUtil().getIdentifier(entity);
+        return id == null ? null : session.generateEntityKey(id, type);
     }
 }

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
+import org.hibernate.dialect.PostgreSQLDialect;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,8 @@ record Place(
 
     static final Place UNKNOWN = new Place("", "", false, "");
 
+    private static final String HAD_FAILED_BEFORE = "25P02";
+
     /** @param isAtLock whether the facts of the database may be read again */
     static Place of(SessionImplementor session, Connection connection, boolean isAtLock) {
         try {
@@ -28,7 +31,14 @@ record Place(
             String catalog = String.valueOf(connection.getCatalog());
             Database database = Database.of(List.of(url, catalog), session, connection, isAtLock);
             return new Place(url, catalog, database.isReplica(), database.setupOf(connection));
-        } catch (SQLException | RuntimeException e) { // as in a transaction that has failed
+        } catch (SQLException e) {
+            // On PostgreSQL, the error has aborted the transaction, whose commit would then roll back in silence.
+            if (session.getJdbcServices().getDialect() instanceof PostgreSQLDialect
+                    && !HAD_FAILED_BEFORE.equals(e.getSQLState())) {
+                throw session.getJdbcServices()
+                        .getSqlExceptionHelper()
+                        .convert(e, "Could not read the role and schema");
+            }
             return UNKNOWN;
         }
     }

@@ -6,8 +6,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.internal.util.collections.Stack;
 import org.hibernate.persister.entity.EntityPersister;
@@ -27,9 +25,6 @@ import org.springframework.util.ReflectionUtils;
  * @param isVisible false if this version of Hibernate hides its statements
  */
 record RunningQuery(@Nullable Object state, boolean isVisible) {
-
-    private static final Pattern ALL_COLUMNS = Pattern.compile(
-            "(?is)\\s*select\\s+(?:distinct\\s+)?(?:\\w+\\.)?\\*\\s+from\\s+([\\w.\"`]++)(?!.*\\bunion\\b)");
 
     private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
         @Override
@@ -63,9 +58,9 @@ record RunningQuery(@Nullable Object state, boolean isVisible) {
         }
         Object source = source(state);
         if (source instanceof NativeQuery<?> query) {
-            Matcher plain = ALL_COLUMNS.matcher(query.getQueryString());
-            String table = plain.lookingAt() ? plain.group(1) : null;
-            return type -> type.getMappedTableDetails().getTableName().equalsIgnoreCase(table);
+            String table = Tables.selectedBy(query.getQueryString());
+            return type ->
+                    Tables.unquoted(type.getMappedTableDetails().getTableName()).equalsIgnoreCase(table);
         }
         return _ -> true;
     }

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.WeakHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.exception.SQLGrammarException;
@@ -27,6 +29,12 @@ final class Tables {
 
     /** False for a view, whose ID may not identify a row, and for a type that only holds a native query's result. */
     private static final Map<EntityPersister, Boolean> HAS_TABLE = Collections.synchronizedMap(new WeakHashMap<>());
+
+    private static final Pattern ALL_COLUMNS = Pattern.compile(
+            "(?is)(?:\\s|--[^\\n]*+|/\\*.*?\\*/)*+" + "select\\s+(?:distinct\\s+)?(?:(\\w+)\\.)?\\*\\s+(?=from\\s)"
+                    + "(?!.*\\b(?:union\\b|(?:from|join)\\s*\\())");
+    private static final Pattern SOURCE =
+            Pattern.compile("(?i)\\b(?:from|join)\\s+(?:\\{h-schema})?([\\w.]*)(?=(?:\\s+as)?\\s*(\\w*))");
 
     private Tables() {}
 
@@ -105,6 +113,26 @@ final class Tables {
     }
 
     private static String plainName(String table) {
-        return table.substring(table.lastIndexOf('.') + 1).replaceAll("[\"`\\[\\]]", "");
+        return unquoted(table.substring(table.lastIndexOf('.') + 1));
+    }
+
+    static String unquoted(String sql) {
+        return sql.replace("\"", "").replace("`", "");
+    }
+
+    /** Returns the table whose plain columns a native query selects with {@code *}; {@code null} if it does more. */
+    static @Nullable String selectedBy(String sql) {
+        Matcher select = ALL_COLUMNS.matcher(unquoted(sql));
+        if (!select.lookingAt()) {
+            return null;
+        }
+        String alias = select.group(1);
+        return SOURCE.matcher(unquoted(sql))
+                .results()
+                .filter(from ->
+                        alias == null || alias.equalsIgnoreCase(from.group(1)) || alias.equalsIgnoreCase(from.group(2)))
+                .map(from -> from.group(1))
+                .findFirst()
+                .orElse(null);
     }
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.WeakHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.hibernate.collection.spi.PersistentCollection;
 import org.hibernate.engine.spi.CollectionEntry;
 import org.hibernate.engine.spi.CollectionKey;
@@ -38,7 +39,7 @@ final class WholeCollections {
     private final Map<CollectionEntry, Load> whole = new WeakHashMap<>();
 
     /** The collections that each running statement, or each running lazy load, may fill. Loads can be nested. */
-    private final Map<@Nullable Object, Collection<?>> running = new IdentityHashMap<>(2);
+    private final IdentityHashMap<@Nullable Object, Collection<?>> running = new IdentityHashMap<>(2);
 
     WholeCollections(SessionImplementor session) {
         this.session = session;
@@ -109,17 +110,11 @@ final class WholeCollections {
         Objects.requireNonNullElse(running.remove(event), List.of()).forEach(this::add);
     }
 
-    /** @param state the attributes of a new entity */
-    void created(Object[] state) {
-        for (Object value : state) {
-            add(value);
-        }
-    }
-
     private void add(@Nullable Object value) {
-        if (value instanceof PersistentCollection<?> collection
-                && collection.wasInitialized()
-                && context.getCollectionEntry(collection) instanceof CollectionEntry entry) {
+        CollectionEntry entry = value instanceof PersistentCollection<?> collection && collection.wasInitialized()
+                ? context.getCollectionEntry(collection)
+                : null;
+        if (entry != null) {
             whole.put(entry, new Load(entry.getSnapshot(), filtersOf(entry.getLoadedPersister())));
         }
     }
@@ -129,18 +124,17 @@ final class WholeCollections {
         if (type == null || !settings.hasEnabledFilters() || !type.isAffectedByEnabledFilters(settings)) {
             return Map.of();
         }
-        Map<String, Object> filters = new HashMap<>();
-        for (String name : settings.getEnabledFilterNames()) {
-            filters.put(name, new HashMap<>(((FilterImpl) settings.getEnabledFilter(name)).getParameters()));
-        }
-        return filters;
+        return settings.getEnabledFilterNames().stream()
+                .collect(Collectors.toUnmodifiableMap(
+                        name -> name,
+                        name -> new HashMap<>(((FilterImpl) session.getEnabledFilter(name)).getParameters())));
     }
 
     /** Whether a load by its owner's key would return what the collection has got, unless a row has changed. */
-    boolean contains(PersistentCollection<?> collection, CollectionPersister type) {
+    boolean contains(PersistentCollection<?> collection, CollectionPersister type, boolean hasNewOwner) {
         Load load = whole.get(context.getCollectionEntry(collection));
         if (load == null) { // the application has assigned it, and a flush has written each of its elements
-            return collection.isDirectlyAccessible() && !type.isInverse();
+            return collection.isDirectlyAccessible() && (hasNewOwner || !type.isInverse());
         }
         return load.filters().equals(filtersOf(type));
     }

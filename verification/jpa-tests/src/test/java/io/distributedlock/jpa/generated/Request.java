@@ -36,6 +36,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.web.context.request.ServletWebRequest;
 
 /** One run of a generated request. */
+@SuppressWarnings("UndefinedEquals") // collections count by identity
 final class Request {
 
     final EntityManager entities;

@@ -146,9 +146,12 @@ record Steps(long id, long newId) {
                         "insert into topic (course_id, topic) values ({id}, 'a{new}')",
                         (_, c) -> c.topics.add("a" + newId)),
                 achieve(
-                        "course.students.add(Student.of({new}, course))",
+                        "course.students.add(Student.of({new}, course)); flush()",
                         newStudent("{id}", "{new}"),
-                        (_, c) -> enroll(c)),
+                        (request, c) -> {
+                            enroll(c);
+                            request.entities.flush();
+                        }),
                 buildOn(
                         c -> c.students,
                         "course.total = course.students.size()",
@@ -174,11 +177,13 @@ record Steps(long id, long newId) {
                         "course.students.forEach(s -> s.fee++)",
                         "update student set fee = fee + 1 where " + visible,
                         c -> each(c, s -> s.fee++)),
-                buildOn(
-                        c -> c.students,
-                        "course.students.removeIf(s -> s.id > 1)",
-                        "delete from student where id > 1 and " + visible,
-                        c -> c.students.removeIf(s -> Hibernate.unproxy(s, Student.class).id > 1)),
+                use("course.students.removeIf(s -> s.id > 1)", (request, c) -> {
+                    // The stale list of the other course would save a student again whom the rival has moved.
+                    if (request.isFresh(c.students) && request.isFresh(request.course(3 - id).students)) {
+                        c.students.removeIf(s -> Hibernate.unproxy(s, Student.class).id > 1);
+                        request.changed(fill("delete from student where id > 1 and " + visible));
+                    }
+                }),
                 buildOn(
                         c -> c.topics,
                         "course.topics.removeIf(t -> t.startsWith(\"a\"))",

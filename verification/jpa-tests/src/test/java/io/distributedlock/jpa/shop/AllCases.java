@@ -41,6 +41,20 @@ abstract class AllCases {
     }
 
     @Nested
+    class Fetches extends FetchCases {
+        Fetches() {
+            super(running);
+        }
+    }
+
+    @Nested
+    class OwnValues extends OwnValueCases {
+        OwnValues() {
+            super(running);
+        }
+    }
+
+    @Nested
     class StaleWrites extends StaleWriteCases {
         StaleWrites() {
             super(running);

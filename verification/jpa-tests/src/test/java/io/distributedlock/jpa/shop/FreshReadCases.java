@@ -314,7 +314,8 @@ abstract class FreshReadCases extends ShopFixture {
         Page page = page();
         stock.inTransaction(() -> page.credit = new BigDecimal("0.40"));
         other("update page set credit = 0");
-        inCode("page", () -> assertThat(page.credit).isZero());
+        // MySQL's numeric has no decimals, so it has stored 0 for the session's own write.
+        inCode("page", () -> assertThat(page.credit).isEqualByComparingTo(shop.readsSnapshots() ? "0.40" : "0"));
     }
 
     @Test

@@ -22,9 +22,9 @@ final class Shop implements AutoCloseable {
     static final String SALE = "update item set stock = stock - 1 where id = 1";
 
     private static final String TABLES =
-            "wished spot wish wallet guest phone page tag review offer item category doc meter customer_role customer"
+            "memo trip wished spot wish wallet guest phone page tag review offer item category doc meter customer_role customer"
                     + " shop_role profile bin refund receipt card payment step amount stop cart coupon_code coupon voucher"
-                    + " contract_aud contract entry";
+                    + " contract_aud contract entry visit tally room route_town route_fare route";
 
     final ConfigurableApplicationContext context;
     final JdbcTemplate other;
@@ -53,6 +53,7 @@ final class Shop implements AutoCloseable {
         connection = new SingleConnectionDataSource(url, true);
         other = new JdbcTemplate(connection);
         other.execute("drop table no_table");
+        other.batchUpdate("drop table due", "create view due as " + Records.Due.QUERY);
     }
 
     static Shop onH2(List<Class<?>> more, String... properties) {
@@ -110,6 +111,7 @@ final class Shop implements AutoCloseable {
 
     @Override
     public void close() {
+        other.batchUpdate("drop view due"); // the next shop on this server recreates its table
         context.close();
         connection.destroy();
     }
