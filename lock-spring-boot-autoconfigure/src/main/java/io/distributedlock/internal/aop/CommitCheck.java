@@ -94,7 +94,8 @@ public final class CommitCheck implements TransactionExecutionListener {
     private @Nullable Check begun(TransactionExecution transaction) {
         LockScope scope = LockScope.innermost();
         commits.begun(transaction, scope);
-        List<Lease> leases = leases(scope);
+        // Saves a transaction without locks the lookup of the managers.
+        List<Lease> leases = scope == null && ThreadLeases.ofThread().isEmpty() ? List.of() : leases(scope);
         if (leases.isEmpty()) {
             return null;
         }

@@ -20,11 +20,18 @@ import org.jspecify.annotations.Nullable;
  * The facts of a database that tell whether a connection must be asked for its {@link Place}. They are read at its
  * first use, and afterwards only at a lock, because an application may add a policy or schema while it runs.
  *
+ * @param address the URL without its options
+ * @param catalog on PostgreSQL, where a connection cannot change it, and the driver would ask the server
  * @param hasSetups whether a mapped table has a policy, or exists in two schemas
  * @param probe PostgreSQL's query for the setup
  */
 record Database(
-        boolean isReplica, boolean hasSetups, @Nullable String probe, long readAtNanos) {
+        String address,
+        @Nullable String catalog,
+        boolean isReplica,
+        boolean hasSetups,
+        @Nullable String probe,
+        long readAtNanos) {
 
     private static final Duration KNOWN_FOR = Duration.ofMinutes(1);
 
@@ -45,15 +52,17 @@ record Database(
     private static final String REPEATED_TABLES =
             "select lower(table_name) from information_schema.tables group by lower(table_name) having count(*) > 1";
 
-    private static final Map<List<Object>, Database> KNOWN = new ConcurrentHashMap<>();
+    private record Key(String factory, @Nullable String url) {}
 
-    static Database of(Object address, SessionImplementor session, Connection connection, boolean isAtLock)
-            throws SQLException {
-        List<Object> key = List.of(session.getFactory().getUuid(), address);
+    private static final Map<Key, Database> KNOWN = new ConcurrentHashMap<>();
+
+    static Database of(SessionImplementor session, Connection connection, boolean isAtLock) throws SQLException {
+        Key key =
+                new Key(session.getFactory().getUuid(), connection.getMetaData().getURL());
         Database known = KNOWN.get(key);
         // While one lock reads the facts, the others keep the old ones.
         if (known == null || (isAtLock && known.isOld() && KNOWN.replace(key, known, known.asOfNow()))) {
-            known = read(session, connection);
+            known = read(String.valueOf(key.url).split("\\?", 2)[0], session, connection);
             KNOWN.put(key, known);
         }
         return known;
@@ -64,10 +73,11 @@ record Database(
     }
 
     private Database asOfNow() {
-        return new Database(isReplica, hasSetups, probe, System.nanoTime());
+        return new Database(address, catalog, isReplica, hasSetups, probe, System.nanoTime());
     }
 
-    private static Database read(SessionImplementor session, Connection connection) throws SQLException {
+    private static Database read(String address, SessionImplementor session, Connection connection)
+            throws SQLException {
         Dialect dialect = session.getJdbcServices().getDialect();
         String replicaQuery = dialect instanceof PostgreSQLDialect
                 ? "select pg_is_in_recovery()::int"
@@ -75,25 +85,25 @@ record Database(
         boolean isReplica = replicaQuery != null
                 && !SessionRefresh.keepsItsConnection(session)
                 && List.of("1").equals(tryQuery(session, connection, replicaQuery));
-        if (dialect instanceof MySQLDialect) { // its schemas are catalogs, which the driver knows
-            return new Database(isReplica, false, null, System.nanoTime());
-        }
         List<String> tables = Tables.namesOf(session.getFactory());
         List<String> probe = dialect instanceof PostgreSQLDialect
                 ? tryQuery(session, connection, POSTGRES_PROBE, (Object) tables.toArray(String[]::new))
                 : null;
         if (probe != null && (probe.isEmpty() || tryQuery(session, connection, probe.getFirst()) != null)) {
-            return new Database(
-                    isReplica, !probe.isEmpty(), probe.isEmpty() ? null : probe.getFirst(), System.nanoTime());
+            String query = probe.isEmpty() ? null : probe.getFirst();
+            return new Database(address, connection.getCatalog(), isReplica, query != null, query, System.nanoTime());
         }
-        List<String> repeated = tryQuery(session, connection, REPEATED_TABLES);
-        return new Database(
-                isReplica, repeated == null || repeated.stream().anyMatch(tables::contains), null, System.nanoTime());
+        // MySQL's schemas are catalogs, which the driver knows.
+        List<String> repeated =
+                dialect instanceof MySQLDialect ? List.of() : tryQuery(session, connection, REPEATED_TABLES);
+        boolean hasSetups = repeated == null || repeated.stream().anyMatch(tables::contains);
+        return new Database(address, null, isReplica, hasSetups, null, System.nanoTime());
     }
 
-    @Nullable
-    String setupOf(Connection connection) throws SQLException {
-        return probe != null ? query(connection, probe).getFirst() : hasSetups ? connection.getSchema() : null;
+    Place placeOf(Connection connection) throws SQLException {
+        String setup = probe != null ? query(connection, probe).getFirst() : hasSetups ? connection.getSchema() : null;
+        return new Place(
+                address, catalog == null ? String.valueOf(connection.getCatalog()) : catalog, isReplica, setup);
     }
 
     /** Returns {@code null} if the database refuses the query, which must not abort the application's transaction. */

@@ -2,15 +2,15 @@ package io.distributedlock.internal.jpa;
 
 import java.io.Serializable;
 import java.lang.ref.WeakReference;
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Predicate;
 import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
 import org.hibernate.engine.spi.EntityEntry;
-import org.hibernate.engine.spi.EntityKey;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.event.spi.PostLoadEvent;
 import org.hibernate.event.spi.PreLoadEvent;
@@ -42,6 +42,9 @@ final class Origins implements Serializable {
         }
     }
 
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record FirstState(EntityPersister type, Object id, Object[] state) {}
+
     final transient Places places;
     final transient WholeCollections collections;
     private final transient SessionImplementor session;
@@ -55,21 +58,27 @@ final class Origins implements Serializable {
     private final transient Set<Object[]> created = Collections.newSetFromMap(new WeakHashMap<>());
 
     /** The first states that were loaded. Hibernate keeps none for a read-only entity. */
-    private final transient Map<EntityKey, Object[]> firstStates = new HashMap<>();
+    private final transient List<FirstState> firstStates = new ArrayList<>();
 
-    /** A query uses one event for all its rows. */
-    private transient WeakReference<@Nullable PostLoadEvent> latestEvent = new WeakReference<>(null);
-
+    // A statement uses one event of each kind for all its rows, and so is looked up once.
+    private transient @Nullable PreLoadEvent loadingEvent;
+    private transient @Nullable RunningQuery loading;
+    private transient int rows;
+    private transient WeakReference<@Nullable PostLoadEvent> loadedEvent = new WeakReference<>(null);
     private transient Predicate<EntityPersister> copiesRows = _ -> true;
 
-    private Origins(SessionImplementor session) {
+    private Origins(SessionImplementor session, boolean isOfThread) {
         this.session = session;
-        this.places = new Places(session);
+        this.places = new Places(session, isOfThread);
         this.collections = new WholeCollections(session);
     }
 
-    @SuppressWarnings("ReferenceEquality")
     static Origins of(SessionImplementor session) {
+        return of(session, false);
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    static Origins of(SessionImplementor session, boolean isOfThread) {
         WeakReference<Origins> latest = LATEST.get();
         Origins origins = latest == null ? null : latest.get();
         if (origins != null && origins.session == session) {
@@ -79,7 +88,7 @@ final class Origins implements Serializable {
         if (session.getProperties().get(KEY) instanceof Origins known && known.session == session) {
             origins = known;
         } else {
-            origins = new Origins(session);
+            origins = new Origins(session, isOfThread);
             if (!session.isClosed()) { // with JTA, the flush follows the close
                 session.setProperty(KEY, origins);
             }
@@ -88,22 +97,33 @@ final class Origins implements Serializable {
         return origins;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     void loading(PreLoadEvent event) {
-        collections.rowIsLoading();
+        if (loadingEvent != event || loading == null) {
+            loadingEvent = event;
+            loading = RunningQuery.of(session);
+            rows = 0;
+        }
+        if (Integer.bitCount(++rows) == 1) { // nearly always, the first row shows the collections
+            collections.rowIsLoading(loading);
+        }
         if (session.getPersistenceContextInternal().getNumberOfManagedEntities() == 0) {
             firstStates.clear();
         }
         if (firstStates.size() < Selection.MOST_ENTITIES) {
-            firstStates.put(session.generateEntityKey(event.getId(), event.getPersister()), event.getState());
+            firstStates.add(new FirstState(event.getPersister(), event.getId(), event.getState()));
         }
     }
 
     @SuppressWarnings("ReferenceEquality")
     void loaded(PostLoadEvent event) {
-        collections.rowsAreLoaded();
-        if (latestEvent.get() != event) {
-            latestEvent = new WeakReference<>(event);
-            copiesRows = RunningQuery.of(session).copiesRows();
+        if (loading != null || loadedEvent.get() != event) {
+            RunningQuery query = loading != null && loading.fires(event) ? loading : RunningQuery.of(session);
+            loadingEvent = null;
+            loading = null;
+            loadedEvent = new WeakReference<>(event);
+            collections.rowsAreLoaded(query);
+            copiesRows = query.copiesRows();
         }
         if (!copiesRows.test(event.getPersister())) {
             computed.add(session.getPersistenceContextInternal().getEntry(event.getEntity()));
@@ -136,7 +156,11 @@ final class Origins implements Serializable {
         if (entry.getLoadedState() != null) {
             return entry.getLoadedState();
         }
-        Object[] state = firstStates.get(entry.getEntityKey());
+        Object[] state = firstStates.reversed().stream()
+                .filter(first -> first.type.equals(entry.getPersister()) && first.id.equals(entry.getId()))
+                .map(FirstState::state)
+                .findFirst()
+                .orElse(null);
         Type[] types = entry.getPersister().getPropertyTypes();
         for (int i = 0; state != null && i < state.length; i++) { // the entity shares its mutable values
             state[i] = types[i].isMutable() ? LazyPropertyInitializer.UNFETCHED_PROPERTY : state[i];

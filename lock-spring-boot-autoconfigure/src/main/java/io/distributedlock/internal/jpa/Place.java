@@ -2,7 +2,6 @@ package io.distributedlock.internal.jpa;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Objects;
 import org.hibernate.dialect.PostgreSQLDialect;
 import org.hibernate.engine.spi.SessionImplementor;
@@ -27,10 +26,7 @@ record Place(
     /** @param isAtLock whether the facts of the database may be read again */
     static Place of(SessionImplementor session, Connection connection, boolean isAtLock) {
         try {
-            String url = String.valueOf(connection.getMetaData().getURL()).split("\\?", 2)[0];
-            String catalog = String.valueOf(connection.getCatalog());
-            Database database = Database.of(List.of(url, catalog), session, connection, isAtLock);
-            return new Place(url, catalog, database.isReplica(), database.setupOf(connection));
+            return Database.of(session, connection, isAtLock).placeOf(connection);
         } catch (SQLException e) {
             // On PostgreSQL, the error has aborted the transaction, whose commit would then roll back in silence.
             if (session.getJdbcServices().getDialect() instanceof PostgreSQLDialect

@@ -33,9 +33,11 @@ final class Places implements SessionEventListener, Synchronization {
     private boolean isNoted;
     private boolean wasInTransaction;
 
-    Places(SessionImplementor session) {
+    /** @param isOfThread true if it is known that Spring has bound the session */
+    Places(SessionImplementor session, boolean isOfThread) {
         this.session = session;
-        isFollowed = !session.isTransactionInProgress() && ThreadSessions.all().contains(session);
+        isFollowed = !session.isTransactionInProgress()
+                && (isOfThread || ThreadSessions.all().contains(session));
         hasUnseenPlace = !isFollowed && !session.isTransactionInProgress();
         if (session.isOpen()) {
             session.addEventListeners(this);

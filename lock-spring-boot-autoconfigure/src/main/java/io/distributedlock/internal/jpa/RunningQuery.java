@@ -5,8 +5,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.hibernate.engine.spi.SessionImplementor;
+import org.hibernate.event.spi.PostLoadEvent;
 import org.hibernate.internal.util.collections.Stack;
 import org.hibernate.persister.entity.EntityPersister;
 import org.hibernate.query.CommonQueryContract;
@@ -26,12 +29,11 @@ import org.springframework.util.ReflectionUtils;
  */
 record RunningQuery(@Nullable Object state, boolean isVisible) {
 
-    private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
+    /** For each class, its first field of each type that was asked for. */
+    private static final ClassValue<Map<Class<?>, Optional<Field>>> FIELDS = new ClassValue<>() {
         @Override
-        protected List<Field> computeValue(Class<?> type) {
-            List<Field> fields = new ArrayList<>();
-            ReflectionUtils.doWithFields(type, fields::add, Field::trySetAccessible);
-            return fields;
+        protected Map<Class<?>, Optional<Field>> computeValue(Class<?> owner) {
+            return new ConcurrentHashMap<>();
         }
     };
 
@@ -42,6 +44,11 @@ record RunningQuery(@Nullable Object state, boolean isVisible) {
         } catch (LinkageError e) {
             return new RunningQuery(null, false);
         }
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    boolean fires(PostLoadEvent event) {
+        return state instanceof JdbcValuesSourceProcessingState running && running.getPostLoadEvent() == event;
     }
 
     /** Returns a view that grows with each collection that the statement fills; {@code null} before the first. */
@@ -100,11 +107,14 @@ record RunningQuery(@Nullable Object state, boolean isVisible) {
     }
 
     private static <T> @Nullable T fieldOf(Object owner, Class<T> type) {
-        for (Field field : FIELDS.get(owner.getClass())) {
-            if (type.isAssignableFrom(field.getType())) {
-                return type.cast(ReflectionUtils.getField(field, owner));
-            }
+        Map<Class<?>, Optional<Field>> known = FIELDS.get(owner.getClass());
+        Optional<Field> field = known.get(type);
+        if (field == null) {
+            List<Field> found = new ArrayList<>();
+            ReflectionUtils.doWithFields(owner.getClass(), found::add, each -> type.isAssignableFrom(each.getType()));
+            field = found.stream().findFirst().filter(Field::trySetAccessible);
+            known.put(type, field);
         }
-        return null;
+        return field.isEmpty() ? null : type.cast(ReflectionUtils.getField(field.get(), owner));
     }
 }

@@ -46,18 +46,16 @@ final class WholeCollections {
         this.context = session.getPersistenceContextInternal();
     }
 
-    void rowIsLoading() {
-        RunningQuery query = RunningQuery.of(session);
+    void rowIsLoading(RunningQuery query) {
         Collection<?> loading = query.loadingCollections();
         if (loading != null) {
             running.put(query.state(), loading);
         }
     }
 
-    void rowsAreLoaded() {
-        RunningQuery query = running.isEmpty() ? null : RunningQuery.of(session);
-        Collection<?> loaded = query == null ? null : running.remove(query.state());
-        if (query != null && loaded != null) {
+    void rowsAreLoaded(RunningQuery query) {
+        Collection<?> loaded = running.isEmpty() ? null : running.remove(query.state());
+        if (loaded != null) {
             Predicate<String> isWhole = query.fetchesWhole();
             for (Object each : loaded) {
                 if (each instanceof LoadingCollectionEntry entry

@@ -242,6 +242,8 @@ class PlacesOnServerTests {
         ((Map<Object, Object>) ReflectionTestUtils.getField(type, "KNOWN"))
                 .replaceAll((_, known) -> BeanUtils.instantiateClass(
                         constructor,
+                        ReflectionTestUtils.getField(known, "address"),
+                        ReflectionTestUtils.getField(known, "catalog"),
                         ReflectionTestUtils.getField(known, "isReplica"),
                         ReflectionTestUtils.getField(known, "hasSetups"),
                         ReflectionTestUtils.getField(known, "probe"),
