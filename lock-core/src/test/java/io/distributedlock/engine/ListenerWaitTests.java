@@ -4,6 +4,7 @@ import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.Lease;
 import io.distributedlock.LeaseGroup;
@@ -129,20 +130,48 @@ class ListenerWaitTests extends EngineFixture {
     }
 
     @Test
-    void givesUpFiveSecondsAfterTheApplicationBeginsToClose() {
+    void blockingCallGivesUpFiveSecondsAfterTheApplicationBeginsToClose() {
         Lease holder = heldElsewhere();
-        CompletableFuture<Lease> call = engine.acquireAsync(order);
+        CompletableFuture<Lease> call = blockingCall();
         time.pass(ofSeconds(60));
         wiring.applicationCloses();
-        failsAfter(ofSeconds(5), call);
+        givesUpAfterFiveSeconds(call);
+
+        givesUpAfterFiveSeconds(blockingCall());
+        holder.close();
+        engine.acquire(order).close();
+    }
+
+    private CompletableFuture<Lease> blockingCall() {
+        CompletableFuture<Lease> call = new CompletableFuture<>();
+        call.completeAsync(() -> engine.acquire(order), task -> {
+            Thread listener = Thread.ofPlatform().daemon().start(task);
+            await().until(() -> listener.getState() == Thread.State.WAITING);
+        });
+        return call;
+    }
+
+    private void givesUpAfterFiveSeconds(CompletableFuture<Lease> call) {
+        time.pass(ofMillis(4900));
+        assertThat(store.inspect(order.name()).join().waiters()).hasSize(1);
+        time.pass(ofMillis(200));
         assertThat(call)
-                .failsWithin(Duration.ZERO)
+                .failsWithin(ofSeconds(30))
                 .withThrowableOfType(ExecutionException.class)
                 .withCauseInstanceOf(LockBackendException.class)
                 .withMessageContaining("the application closes");
+    }
 
-        failsAfter(ofSeconds(5), engine.acquireAsync(order));
+    /** Kafka would acknowledge the message of a failed future. */
+    @Test
+    void asynchronousCallKeepsWaitingWhileTheApplicationCloses() {
+        Lease holder = heldElsewhere();
+        CompletableFuture<Lease> call = engine.acquireAsync(order);
+        wiring.applicationCloses();
+        time.pass(ofSeconds(60));
+        assertThat(call).isNotDone();
+
         holder.close();
-        engine.acquire(order).close();
+        call.join().close();
     }
 }

@@ -18,8 +18,8 @@ public final class ListenerContainers {
 
     private static final List<String> PACKAGES = Stream.of("kafka", "amqp.rabbit", "jms")
             .map(broker -> "org.springframework." + broker + ".listener.")
-            .filter(name ->
-                    ClassUtils.isPresent(name + "MessageListenerContainer", ListenerContainers.class.getClassLoader()))
+            .filter(name -> ClassUtils.isPresent(
+                    name + "AbstractMessageListenerContainer", ListenerContainers.class.getClassLoader()))
             .toList();
 
     /** Set while a thread of this library passes the result of a listener's call on. */
