@@ -34,7 +34,8 @@ public final class LockedRequests implements BeanPostProcessor {
     HttpHandler around(HttpHandler handler) {
         return (request, response) -> {
             DetachedRequest detached = new DetachedRequest(request);
-            Mono<Void> work = handler.handle(detached, response);
+            // Spring gives the exchange's attributes only to an AbstractServerHttpRequest, which a decorator is not.
+            Mono<Void> work = handler.handle(detached.mutate().build(), response);
             return (HttpMethod.GET.equals(request.getMethod()) ? work : uncancelled(work, request.getPath()))
                     .doFinally(end -> {
                         if (end == SignalType.CANCEL) {

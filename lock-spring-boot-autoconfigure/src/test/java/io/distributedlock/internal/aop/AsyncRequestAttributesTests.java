@@ -7,8 +7,10 @@ import static org.springframework.web.context.request.RequestAttributes.SCOPE_SE
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -114,5 +116,26 @@ class AsyncRequestAttributesTests {
         second.complete();
 
         assertThat(events).containsExactly("destroyed user");
+    }
+
+    @Test
+    void eachGetterAnswersAsSpringsOwnAttributes() throws ReflectiveOperationException {
+        request.getSession().setAttribute("user", "ann");
+        scopes.setAttribute("user", "bob", SCOPE_REQUEST);
+        List<Object> scopeIds = List.of(SCOPE_REQUEST, RequestAttributes.SCOPE_SESSION);
+        Map<String, List<List<Object>>> arguments = Map.of(
+                "getAttribute", scopeIds.stream().map(id -> List.of("user", id)).toList(),
+                "getAttributeNames", scopeIds.stream().map(List::of).toList(),
+                "resolveReference", List.of(List.of("request"), List.of("session"), List.of("other")));
+
+        for (Method method : ServletRequestAttributes.class.getMethods()) {
+            if (method.getReturnType() != void.class && method.getDeclaringClass() != Object.class) {
+                for (List<Object> call : arguments.getOrDefault(method.getName(), List.of(List.of()))) {
+                    assertThat(method.invoke(scopes, call.toArray()))
+                            .as("%s%s", method.getName(), call)
+                            .isEqualTo(method.invoke(dispatch, call.toArray()));
+                }
+            }
+        }
     }
 }
