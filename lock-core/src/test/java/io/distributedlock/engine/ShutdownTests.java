@@ -16,6 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ShutdownTests extends EngineFixture {
 
@@ -77,22 +79,26 @@ class ShutdownTests extends EngineFixture {
     /** Exits the JVM from a call that holds a lock. */
     static final class Exit {
 
-        public static void main(String[] unused) {
+        public static void main(String[] kind) throws InterruptedException {
             LockEngine engine = LockEngine.builder(new InMemoryLockBackend())
                     .shutdownTimeout(ofMinutes(5))
                     .build();
             Runtime.getRuntime().addShutdownHook(new Thread(engine::close));
-            engine.withLock(LockRequest.of("deployment"), () -> System.exit(0));
+            Thread.Builder threads = kind[0].equals("virtual") ? Thread.ofVirtual() : Thread.ofPlatform();
+            threads.start(() -> engine.withLock(LockRequest.of("deployment"), () -> System.exit(0)))
+                    .join();
         }
     }
 
-    @Test
-    void callThatEndsTheJvmIsNotWaitedFor() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"platform", "virtual"})
+    void callThatEndsTheJvmIsNotWaitedFor(String thread) throws Exception {
         Process jvm = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",
                         System.getProperty("java.class.path"),
-                        Exit.class.getName())
+                        Exit.class.getName(),
+                        thread)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();

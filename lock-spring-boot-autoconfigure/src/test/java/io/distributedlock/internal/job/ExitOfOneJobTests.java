@@ -16,7 +16,8 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -92,11 +93,14 @@ class ExitOfOneJobTests {
         }
     }
 
-    @Test
-    void onlyTheRunThatExitsIsDone() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyTheRunThatExitsIsDone(boolean hasVirtualThreads) throws IOException {
         try (ChildJvm process = ChildJvm.start(
                 Application.class,
                 "--lock.backend=memory",
+                "--spring.threads.virtual.enabled=" + hasVirtualThreads,
+                "--spring.main.keep-alive=true",
                 "--lock.shutdown-timeout=0",
                 "--spring.task.scheduling.pool.size=4",
                 "--spring.lifecycle.timeout-per-shutdown-phase=100ms")) {
