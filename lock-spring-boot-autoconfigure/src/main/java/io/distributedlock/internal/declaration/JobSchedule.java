@@ -112,7 +112,7 @@ public final class JobSchedule {
 
     /** Whether the period is an idiom for "once", such as {@code Long.MAX_VALUE}. */
     public boolean isEndless() {
-        return !isCron() && (interval().toDays() > 365 || interval().equals(Duration.ofMillis(Integer.MAX_VALUE)));
+        return !isCron() && (interval().toDays() >= 365 || interval().equals(Duration.ofMillis(Integer.MAX_VALUE)));
     }
 
     /** Whether all instances have the same due times. Otherwise they share only the {@link #interval()}. */

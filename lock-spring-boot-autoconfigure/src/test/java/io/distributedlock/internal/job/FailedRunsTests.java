@@ -52,6 +52,7 @@ class FailedRunsTests extends JobFixture {
     void brokenJobDoesNotFailOnEachInstanceInTurn(String when, boolean isTakenOver) {
         schedule = when;
         takeOver = isTakenOver;
+        lock = lock.minHoldTime(Duration.ofSeconds(30)); // as by default; without one, each instance runs it
         Work broken = () -> {
             throw new IllegalStateException("the mail server is unavailable");
         };
@@ -61,6 +62,22 @@ class FailedRunsTests extends JobFixture {
         assertThat(runs).containsExactly("one");
 
         assertThatIllegalStateException().isThrownBy(() -> two.runAt(DUE.plusSeconds(60), broken));
+        assertThat(runs).containsExactly("one", "two");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"eachMinute, 10, 0", "afterAMinute, 10, 0", "afterAMinute, 0, 0", "eachMinute, 10, 1"})
+    void jobForEachInstanceRunsAfterItHasFailedOnAnother(String when, int waitSeconds, int minHoldSeconds) {
+        schedule = when;
+        takeOver = false;
+        lock = lock.waitTime(Duration.ofSeconds(waitSeconds)).minHoldTime(Duration.ofSeconds(minHoldSeconds));
+        assertThatIllegalStateException()
+                .isThrownBy(() -> one.runAt(DUE, () -> {
+                    throw new IllegalStateException("the disk of this instance is full");
+                }));
+
+        two.runAt(DUE.plusMillis(5));
+
         assertThat(runs).containsExactly("one", "two");
     }
 

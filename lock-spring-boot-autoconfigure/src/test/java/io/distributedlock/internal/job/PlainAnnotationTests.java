@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -153,18 +154,24 @@ class PlainAnnotationTests extends TwoInstancesFixture {
         }
     }
 
-    @Test
-    void endlessPeriodRunsAtEachStartupAndIsNeverOverdue() {
+    static class AfterAYear extends Recording {
+        @Scheduled(fixedDelay = 365, timeUnit = TimeUnit.DAYS)
+        @ScheduledLock("job")
+        public void run() {
+            seen.all.add("run");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {AtStartup.class, AfterAYear.class})
+    void endlessPeriodRunsAtEachStartupAndIsNeverOverdue(Class<?> job) {
         InMemoryLockBackend store = new InMemoryLockBackend();
         for (int deployment = 0; deployment < 2; deployment++) {
-            application(AtStartup.class)
-                    .withBean(LockBackend.class, store::anotherClient)
-                    .run(context -> {
-                        ManualScheduler.fire(context);
-                        minHoldTimePasses(context);
-                        assertThat(context.getBean(ScheduledJobs.class).status())
-                                .isEmpty();
-                    });
+            application(job).withBean(LockBackend.class, store::anotherClient).run(context -> {
+                ManualScheduler.fire(context);
+                minHoldTimePasses(context);
+                assertThat(context.getBean(ScheduledJobs.class).status()).isEmpty();
+            });
         }
 
         assertThat(seen.all).hasSize(2);

@@ -14,6 +14,7 @@ import io.distributedlock.spi.support.ForwardingLockBackend;
 import java.net.SocketException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -24,10 +25,15 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** A job without takeOver, whose store fails or keeps no records. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -102,6 +108,26 @@ class PlainJobOutageTests extends JobFixture {
         first.runAt(DUE);
 
         awaitRuns("first");
+    }
+
+    @Test
+    @ResourceLock(Resources.GLOBAL)
+    @ExtendWith(OutputCaptureExtension.class)
+    void eachOutageGetsOneWarning(CapturedOutput output) {
+        method = "warnedOnce()";
+        for (int outage = 1; outage <= 2; outage++) {
+            ofLocks = unreachable;
+            for (int minute = 0; minute < 5; minute++) {
+                first.runAt(DUE.plusSeconds(600L * outage + 60 * minute));
+            }
+            ofLocks = null;
+            awaitRuns(Collections.nCopies(outage, "first").toArray(String[]::new));
+            nobodyWaits();
+
+            assertThat(output.getAll().lines())
+                    .filteredOn(line -> line.matches(".*WARN.*warnedOnce.*is delayed until the lock store.*"))
+                    .hasSize(outage);
+        }
     }
 
     @Test

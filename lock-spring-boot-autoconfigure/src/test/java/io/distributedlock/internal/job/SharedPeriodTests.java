@@ -104,4 +104,17 @@ class SharedPeriodTests extends JobFixture {
         two.passTimeTo(end);
         assertThat(runs).hasSize(closes ? 1 : 2);
     }
+
+    /** In this fixture, the store's clock is ahead too. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void jobGoesOnAfterTheClocksAreSetBack(boolean withTakeOver) throws Throwable {
+        takeOver = withTakeOver;
+        timerFires(one, 24 * 3600);
+        minHoldTimePasses();
+
+        timerFires(two, 0);
+
+        assertThat(runs).containsExactly("one", "two");
+    }
 }
