@@ -184,6 +184,7 @@ lane_spring-boot() {
   full+=,RedissonSettingsTests,RollingMigrationTests,FromRedissonTests,MovedShopTests,UnusualBeansTests
   full+=,KafkaRecipeTests,JmsRecipeTests
   full+=,ForeignPropertyTests,NextRequestTests,TomcatHolderTests,JettyHolderTests,DoubleClickTests,ParallelCallsTests,ReadmeTests
+  full+=,UnlockedRequestTests,ZooKeeperTlsTests
   boot3=$full,AloneTests,CoroutineAloneTests,AlwaysLockedTests,CoroutineAlwaysLockedTests,DestroyedJobTests
   boot3+=,ShopOnH2Tests,OtherSetupTests,TenantTests,EnhancedEntityTests,HibernateLinksTests,GeneratedOnH2Tests,PlacesOnH2Tests
   if $all; then aot=(-Paot); boot3+=,DifferentialTests; else aot=(); fi
