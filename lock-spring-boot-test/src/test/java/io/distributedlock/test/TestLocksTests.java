@@ -8,6 +8,7 @@ import io.distributedlock.Lease;
 import io.distributedlock.LockLostException;
 import io.distributedlock.LockManager;
 import io.distributedlock.LockNotAcquiredException;
+import io.distributedlock.LockRequest;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,22 @@ class TestLocksTests {
             assertThat(other.isHeld()).isTrue();
         }
         assertThat(shop.pay(7)).isEqualTo("paid");
+    }
+
+    /** The waiter may have read the time before the advance, and set its alarm after it. */
+    @Test
+    void waiterThatArrivesDuringAnAdvanceGetsItsLock() {
+        for (int round = 0; round < 1500; round++) {
+            LockRequest lock = LockRequest.of("round:" + round).waitTime(Duration.ofMinutes(2));
+            manager.acquire(lock.minHoldTime(Duration.ofMinutes(1))).close();
+            CompletableFuture<Void> waiter = CompletableFuture.runAsync(
+                    () -> manager.acquire(lock).close(), Thread.ofPlatform().daemon()::start);
+            for (long end = System.nanoTime() + round % 100 * 3_000; System.nanoTime() < end; ) {
+                Thread.onSpinWait();
+            }
+            locks.advance(Duration.ofSeconds(61));
+            assertThat(waiter).succeedsWithin(Duration.ofSeconds(10));
+        }
     }
 
     @Test
