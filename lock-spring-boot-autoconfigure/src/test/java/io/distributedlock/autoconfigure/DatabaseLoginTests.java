@@ -80,6 +80,17 @@ class DatabaseLoginTests {
                 .close());
     }
 
+    @Test
+    void commonsDbcpWithoutAPassword() {
+        lock(application.withPropertyValues(
+                "spring.datasource.type=org.apache.commons.dbcp2.BasicDataSource", "spring.datasource.username=shop"));
+
+        assertThat(logins)
+                .isNotEmpty()
+                .allSatisfy(
+                        login -> assertThat(login).containsEntry("user", "shop").doesNotContainKey("password"));
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

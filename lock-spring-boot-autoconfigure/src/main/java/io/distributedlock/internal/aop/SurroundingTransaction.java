@@ -67,12 +67,16 @@ public final class SurroundingTransaction implements Predicate<Lease> {
     }
 
     /**
-     * Warns, once per method, about a transaction that was in use before the call has its locks.
+     * Warns, once per method, about a transaction that was in use before the call has its locks. A semaphore guards no data,
+     * and its permit belongs around the call that it limits.
      *
      * @param reenters whether the call already holds its locks. It then does not wait, and was checked before
      */
     void warnAboutLateLock(LockedMethod locked, Class<?> targetClass, BooleanSupplier reenters) {
-        if ((isActive() || OpenTransactions.exist()) && !reenters.getAsBoolean() && warned.add(locked)) {
+        if ((isActive() || OpenTransactions.exist())
+                && !locked.hasOnlySemaphores()
+                && !reenters.getAsBoolean()
+                && warned.add(locked)) {
             log.warn(lateLockMessage(locked, targetClass, isSuspendedBy(locked, targetClass)), locked);
         }
     }

@@ -85,14 +85,23 @@ record LockDeclaration(List<NameTemplate> names, @Nullable Expression condition,
         return names.stream().map(NameTemplate::text);
     }
 
-    /** Whether each of these locks is among the others, apart from expressions, and at least as strong there. */
+    /**
+     * Whether each of these locks may be among the others, and at least as strong there. A condition may be false, and
+     * a name that is only an expression may be any name.
+     */
     boolean isCoveredBy(List<LockDeclaration> others) {
         List<String> held = others.stream()
                 .filter(other -> other.maxHolders() <= maxHolders())
                 .flatMap(other -> other.names.stream())
                 .map(NameTemplate::withoutExpressions)
                 .toList();
-        return names.stream().map(NameTemplate::withoutExpressions).allMatch(held::contains);
+        return condition != null
+                || held.contains("#{}")
+                || names.stream().map(NameTemplate::withoutExpressions).allMatch(held::contains);
+    }
+
+    boolean isSemaphore() {
+        return times.permits() > 0;
     }
 
     private int maxHolders() {

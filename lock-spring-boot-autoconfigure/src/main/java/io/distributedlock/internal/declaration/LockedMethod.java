@@ -95,6 +95,11 @@ public final class LockedMethod {
         return declarations;
     }
 
+    /** Whether its locks only limit the number of concurrent calls. */
+    public boolean hasOnlySemaphores() {
+        return declarations.stream().allMatch(LockDeclaration::isSemaphore);
+    }
+
     boolean hasFallback(Method other) {
         return common.fallback().equals(other.getName());
     }

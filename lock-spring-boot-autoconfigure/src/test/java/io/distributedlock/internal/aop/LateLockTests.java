@@ -70,6 +70,9 @@ class LateLockTests {
 
         @DistributedLock("stock")
         public void third() {}
+
+        @DistributedLock(name = "supplier", permits = 3)
+        public void askSupplier() {}
     }
 
     static class Checkout {
@@ -117,6 +120,14 @@ class LateLockTests {
             assertThat(output)
                     .containsOnlyOnce("Stock.requiresNew()" + SUSPENDED)
                     .containsOnlyOnce("Stock.notSupported()" + SUSPENDED);
+        });
+    }
+
+    @Test
+    void semaphoreGetsNoAdvice(CapturedOutput output) {
+        application.run(context -> {
+            context.getBean(Checkout.class).inTransaction(context.getBean(Stock.class)::askSupplier);
+            assertThat(output).doesNotContain("Stock.askSupplier()");
         });
     }
 

@@ -272,4 +272,22 @@ final class CorrectSelfCalls {
             return new StringBuilder(schema());
         }
     }
+
+    static class FalseCondition {
+
+        @DistributedLock(name = "stock", condition = "#reserves")
+        public void check(boolean reserves) {}
+
+        public void peek() {
+            check(false);
+        }
+    }
+
+    static class NameFromAnExpression extends Payments {
+
+        @DistributedLock("#{#ids.!['order:' + #this]}")
+        public void checkout(List<Long> ids) {
+            ids.forEach(this::pay);
+        }
+    }
 }

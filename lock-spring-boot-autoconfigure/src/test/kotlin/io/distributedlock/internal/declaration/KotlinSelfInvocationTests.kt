@@ -2,6 +2,8 @@ package io.distributedlock.internal.declaration
 
 import io.distributedlock.Locking
 import io.distributedlock.annotation.DistributedLock
+import kotlinx.coroutines.async
+import kotlinx.coroutines.coroutineScope
 import org.assertj.core.api.Assertions.assertThat
 import org.junit.jupiter.api.Tag
 import org.junit.jupiter.params.ParameterizedTest
@@ -46,6 +48,13 @@ class KotlinSelfInvocationTests {
         }
     }
 
+    open class HelperOfANestedLambda : Payments() {
+        @DistributedLock("order:#{#id}")
+        open suspend fun checkout(id: Long) = coroutineScope { async { helper(id) }.await() }
+
+        protected open suspend fun helper(id: Long) = payLater(id)
+    }
+
     @ParameterizedTest
     @ValueSource(classes = [DefaultArgument::class, Lambda::class, ScopeFunction::class, Suspending::class])
     fun `a call without the lock is refused`(bean: Class<*>) {
@@ -56,7 +65,7 @@ class KotlinSelfInvocationTests {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = [Payments::class, SameLock::class])
+    @ValueSource(classes = [Payments::class, SameLock::class, HelperOfANestedLambda::class])
     fun `a correct bean starts`(bean: Class<*>) {
         Locking.application(bean).run { assertThat(it).hasNotFailed() }
     }
