@@ -67,8 +67,8 @@ public final class SurroundingTransaction implements Predicate<Lease> {
     }
 
     /**
-     * Warns, once per method, about a transaction that was in use before the call has its locks. A semaphore guards no data,
-     * and its permit belongs around the call that it limits.
+     * Warns, once per method, about a transaction that was in use before the call has its locks. A semaphore guards no
+     * data, and its permit belongs around the call that it limits.
      *
      * @param reenters whether the call already holds its locks. It then does not wait, and was checked before
      */
