@@ -21,12 +21,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.util.ClassUtils;
 
 /** ZooKeeper's TLS on the starter's class path, with the settings of the manual. */
 class ZooKeeperTlsTests {
-
-    private static final Path EPOLL = Path.of("target", "netty-transport-classes-epoll.jar");
 
     @TempDir
     private Path directory;
@@ -93,7 +92,8 @@ class ZooKeeperTlsTests {
     }
 
     private String runApplication(boolean withEpoll) throws Exception {
-        String added = withEpoll ? File.pathSeparator + EPOLL.toAbsolutePath() : "";
+        File epoll = new ClassPathResource("netty-transport-classes-epoll.jar").getFile();
+        String added = withEpoll ? File.pathSeparator + epoll : "";
         return run(
                 "java",
                 "-XX:TieredStopAtLevel=1",

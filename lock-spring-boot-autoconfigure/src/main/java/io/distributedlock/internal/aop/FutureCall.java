@@ -24,7 +24,7 @@ final class FutureCall {
 
     private static final Logger log = LoggerFactory.getLogger(FutureCall.class);
 
-    /** The calls in this JVM that hold their locks, except those of jobs. */
+    /** The calls in this JVM that hold their locks or are delivering their result, except those of jobs. */
     private static final LongAdder WORKING = new LongAdder();
 
     private final GuardedInvocation invocation;
@@ -120,9 +120,11 @@ final class FutureCall {
             CompletableFuture<?> ofMethod = running.futures().ended();
             // If advice or a commit has ended the call before its method, the caller does not wait for the release.
             boolean awaitsRelease = ofMethod.isDone();
-            CompletableFuture<?> released = ofMethod.thenCompose(ended -> release(scope, watch, failure))
-                    .whenComplete((done, never) -> WORKING.add(-counts));
-            (awaitsRelease ? released : work.end()).whenCompleteAsync((done, never) -> complete(value, thrown), later);
+            CompletableFuture<?> released = ofMethod.thenCompose(ended -> release(scope, watch, failure));
+            CompletableFuture<?> delivered = (awaitsRelease ? released : work.end())
+                    .whenCompleteAsync((done, never) -> complete(value, thrown), later);
+            // Until then, a request could not tell that it has used a lock.
+            CompletableFuture.allOf(released, delivered).whenComplete((_, _) -> WORKING.add(-counts));
         });
     }
 

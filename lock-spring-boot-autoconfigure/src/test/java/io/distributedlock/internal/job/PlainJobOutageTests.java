@@ -118,7 +118,7 @@ class PlainJobOutageTests extends JobFixture {
         for (int outage = 1; outage <= 2; outage++) {
             ofLocks = unreachable;
             for (int minute = 0; minute < 5; minute++) {
-                first.runAt(DUE.plusSeconds(600L * outage + 60 * minute));
+                first.runAt(DUE.plusSeconds(600L * outage + 60L * minute));
             }
             ofLocks = null;
             awaitRuns(Collections.nCopies(outage, "first").toArray(String[]::new));
