@@ -5,9 +5,12 @@ import java.time.Duration;
 
 /**
  * Reacts when the store may have lost its locks (ADR 0046). All leases are renewed at once. While the backend holds
- * back claims, their callers' wait time stands still, and the store does not count as down.
+ * back claims, their callers' wait time stands still, and the store does not count as down. Most new calls without a wait time fail.
  */
 final class Recovery {
+
+    /** Longer than any pause, so that it covers a call that was delayed by one. */
+    private static final Duration LONG_MIN_HOLD_TIME = Duration.ofSeconds(10);
 
     private final LockBackend backend;
     private final Watchdog watchdog;
@@ -37,6 +40,25 @@ final class Recovery {
             }
             queues.waiters().forEach(waiter -> applyTo(waiter, now));
         }
+    }
+
+    /**
+     * Whether a caller without a wait time arrives in a pause. After a delay, it would meet calls that came seconds
+     * apart, and miss the other half of a double submit, because instances do not pause for the same time.
+     */
+    boolean refuses(Waiter waiter) {
+        return pauseEnds - waiter.since() > 0
+                && waiter.request().askedWaitTime().isZero()
+                && !toleratesDelay(waiter.request())
+                && backend.isQueued(waiter.name())
+                && !queues.isHeldHere(waiter.name());
+    }
+
+    /** Records or a minHoldTime prevent a second run, and a call with {@code onOutage} prefers one to a failure. */
+    private static boolean toleratesDelay(ResolvedRequest request) {
+        return request.isJobOrElection()
+                || request.skipsOutage()
+                || request.minHoldTime().compareTo(LONG_MIN_HOLD_TIME) >= 0;
     }
 
     /** Extends a caller's wait by the rest of the pause, if that concerns its lock. */

@@ -5,9 +5,11 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.distributedlock.Lease;
 import io.distributedlock.LeaseGroup;
+import io.distributedlock.LockBackendException;
 import io.distributedlock.LockNotAcquiredException;
 import io.distributedlock.LockRequest;
 import io.distributedlock.engine.SwitchableBackend.Line;
@@ -16,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,6 +59,65 @@ class RecoveryTests extends EngineFixture {
         time.pass(ofMillis(2));
 
         assertThat(call).isCompleted();
+    }
+
+    @Test
+    void ordinaryCallWithoutAWaitTimeFailsAtOnce() {
+        backend.pause(time, PAUSE);
+        LockRequest request = order.waitTime(ZERO);
+
+        assertThat(List.<ThrowingCallable>of(
+                        () -> engine.acquire(request),
+                        () -> engine.tryAcquire(request),
+                        () -> engine.tryAcquire(request.minHoldTime(ofSeconds(9))),
+                        () -> engine.acquireAll(
+                                List.of(request, LockRequest.of("other").waitTime(ZERO)))))
+                .allSatisfy(call -> assertThatExceptionOfType(LockBackendException.class)
+                        .isThrownBy(call)
+                        .withMessageContainingAll("has restarted", "Retry the call")
+                        .matches(failure -> !failure.isOutage()));
+        CompletableFuture<Lease> future = engine.acquireAsync(request);
+        time.pass(ofMillis(1));
+        assertThat(future).failsWithin(ZERO).withThrowableThat().withCauseInstanceOf(LockBackendException.class);
+
+        time.pass(PAUSE);
+        assertThat(engine.tryAcquire(request)).hasValueSatisfying(Lease::close);
+    }
+
+    @Test
+    void jobsElectionsAndCallsWithALongMinHoldTimeWaitForTheEndOfThePause() {
+        backend.pause(time, PAUSE);
+
+        List<CompletableFuture<Lease>> calls = List.of(
+                CallOptions.JOB.applyTo(
+                        () -> engine.acquireAsync(LockRequest.of("job").waitTime(ZERO))),
+                CallOptions.ELECTION.applyTo(
+                        () -> engine.acquireAsync(LockRequest.of("role").waitTime(ZERO))),
+                engine.acquireAsync(order.waitTime(ZERO).minHoldTime(ofSeconds(10))));
+        calls.forEach(call -> call.thenAccept(Lease::releaseAsync));
+        time.pass(PAUSE.plusMillis(1));
+
+        assertThat(calls).allSatisfy(call -> assertThat(call).isCompleted());
+    }
+
+    @Test
+    void lockThatThisInstanceHoldsIsContendedAndReenteredInThePause() {
+        try (Lease held = engine.acquire(order)) {
+            backend.pause(time, PAUSE);
+
+            CompletableFuture<Lease> rival = engine.acquireAsync(order.waitTime(ZERO));
+            time.pass(ofMillis(1));
+
+            assertThat(rival).failsWithin(ZERO).withThrowableThat().withCauseInstanceOf(LockNotAcquiredException.class);
+            assertThat(engine.tryAcquire(order)).hasValueSatisfying(Lease::close);
+        }
+    }
+
+    @Test
+    void pauseOfAnotherShardFailsNoCall() {
+        backend.lossListener.accept(PAUSE);
+
+        assertThat(engine.tryAcquire(order.waitTime(ZERO))).hasValueSatisfying(Lease::close);
     }
 
     @Test
