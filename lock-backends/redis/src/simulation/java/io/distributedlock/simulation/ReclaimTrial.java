@@ -5,8 +5,10 @@ import static io.distributedlock.simulation.Scheduler.SECONDS;
 
 import io.distributedlock.Lease;
 import io.distributedlock.LeaseGroup;
+import io.distributedlock.LockBackendException;
 import io.distributedlock.LockRequest;
 import io.distributedlock.internal.lease.CallOptions;
+import io.distributedlock.spi.LockBackend;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,11 +17,13 @@ import java.util.stream.Stream;
 
 /**
  * Lets Redis lose its data at the end of a run, when no other fault can excuse anything. Every holder must keep its
- * lock, and no call may fail because of the pause that follows.
+ * lock, and job records and kept locks must return. Only an ordinary call without a wait time may fail in the pause.
  */
 final class ReclaimTrial {
 
     private static final CallOptions RUN = CallOptions.ORDINARY.skippingOutage(true);
+
+    private static final String RECORD = "job\nrun";
 
     private final Simulation simulation;
     private final RedisStore store;
@@ -39,6 +43,20 @@ final class ReclaimTrial {
         LockRequest read = request("read").shared();
         LockRequest permit = request("permits").permits(instances.size());
 
+        LockRequest kept = request("kept").minHoldTime(Duration.ofMinutes(2));
+        LockRequest keptPermit = request("kept-permit").permits(2).minHoldTime(Duration.ofMinutes(2));
+        LockRequest forced = request("forced").minHoldTime(Duration.ofMinutes(2));
+        boolean areReplicated = dice.nextBoolean();
+        Runnable lastingWrites = () -> {
+            Stream.of(kept, keptPermit, forced).forEach(each -> acquire(0, each).thenAccept(Lease::releaseAsync));
+            backend(0).forceRelease("forced");
+            record(0, 1, "earlier");
+            record(1, 2, "later");
+        };
+        if (areReplicated) {
+            lastingWrites.run();
+        }
+
         // A replica that stalls now has an earlier holder, and lists the next one as waiting.
         CompletableFuture<Lease> earlier = acquire(1, exclusive);
         List<CompletableFuture<Lease>> held = new ArrayList<>(List.of(acquire(0, exclusive)));
@@ -47,6 +65,9 @@ final class ReclaimTrial {
             store.stallReplica();
         }
         earlier.thenAccept(Lease::releaseAsync);
+        if (!areReplicated) {
+            lastingWrites.run();
+        }
         for (int i = 0; i < instances.size(); i++) {
             held.add(acquire(i, read));
             held.add(acquire(i, permit));
@@ -61,6 +82,7 @@ final class ReclaimTrial {
         List<CompletableFuture<?>> free = List.of(callFree("first"), callFree("second"));
         CompletableFuture<Lease> writer = acquire(0, request("read").waitTime(Duration.ZERO));
         CompletableFuture<Lease> surplus = acquire(1, permit.waitTime(Duration.ZERO));
+        checkCallWithoutAWaitTime();
         pass(50 * SECONDS);
 
         held.forEach(call -> check(isGranted(call) && call.join().isHeld(), "a holder lost its lock", call));
@@ -70,6 +92,46 @@ final class ReclaimTrial {
         pass(SECONDS);
         check(isGranted(rival), "a waiter did not get a released lock", rival);
         rival.thenAccept(Lease::releaseAsync);
+
+        checkIsFree(kept, false);
+        checkIsFree(forced, true);
+        checkIsFree(keptPermit, true);
+        checkIsFree(keptPermit, false);
+        CompletableFuture<String> text =
+                backend(0).note(RECORD, 0).thenApply(note -> note.orElseThrow().text());
+        pass(SECONDS);
+        check(isGranted(text) && text.join().equals("later"), "a job record did not return", text);
+        Stream.of(kept, keptPermit, forced).forEach(each -> backend(0).forceRelease(each.name()));
+        pass(SECONDS);
+    }
+
+    private LockBackend backend(int instance) {
+        return instances.get(instance).backend;
+    }
+
+    private void record(int instance, long token, String text) {
+        backend(instance).announceJobRecord(RECORD, false);
+        backend(instance).leaveNote(RECORD, token, text);
+        pass(100 * MILLIS);
+    }
+
+    private void checkCallWithoutAWaitTime() {
+        if (backend(0).isQueued("ordinary")) {
+            CompletableFuture<Lease> call = acquire(0, request("ordinary").waitTime(Duration.ZERO));
+            check(
+                    call.isCompletedExceptionally()
+                            && call.exceptionNow() instanceof LockBackendException failure
+                            && !failure.isOutage(),
+                    "a call without a wait time did not fail in the pause",
+                    call);
+        }
+    }
+
+    private void checkIsFree(LockRequest request, boolean isFree) {
+        CompletableFuture<Lease> call = acquire(1, request.waitTime(Duration.ZERO));
+        call.thenAccept(Lease::releaseAsync);
+        pass(SECONDS);
+        check(isGranted(call) == isFree, request.name() + (isFree ? " was not free" : " was not kept"), call);
     }
 
     private static LockRequest request(String name) {

@@ -101,7 +101,7 @@ final class RedisStore extends Store implements Server.Observer {
         Subscriptions subscriptions = new Subscriptions(host, server, simulation);
         return SimulatedRedis.backend(
                 settings -> {
-                    GracePeriod grace = settings.gracePeriod(commands, true);
+                    GracePeriod grace = settings.gracePeriod(commands, true, () -> true);
                     commands.setListener(grace);
                     return new Connections(grace.guard(commands), subscriptions, grace);
                 },

@@ -320,14 +320,41 @@ class RedisClusterTests extends ClosingTests {
             assertThat(one.release(elsewhere, Duration.ZERO).join()).isTrue();
             assertThat(waiting).succeedsWithin(FAILOVER).matches(Optional::isPresent);
         } finally {
-            CLUSTER.start(dead);
-            RedisCommands<String, String> replica =
-                    at(RedisURI.create(CLUSTER.uris().get(dead)));
+            startAsReplica(dead);
+        }
+    }
+
+    @Test
+    void idleInstanceWritesItsRecordBackAfterAFailover() {
+        String name = names().get(1);
+        one.release(held(one::acquire, claim(name, LONG, Duration.ZERO)).claim(), Duration.ZERO)
+                .join();
+        one.announceJobRecord(name, true);
+        one.leaveNote(name, 1, "done").join();
+        RedisCommands<String, String> primary = at(redis.serverOf(name));
+        RedisCommands<String, String> promoted = at(redis.replicaOf(name));
+        primary.del(redis.keys.note(name));
+        await().atMost(FAILOVER).until(() -> primary.waitForReplication(1, 100) == 1);
+        int dead = placeOf(redis.serverOf(name));
+
+        CLUSTER.kill(dead);
+        try {
             await().atMost(FAILOVER)
                     .ignoreExceptions()
-                    .until(() -> replica.info("replication").contains("master_link_status:up"));
-            redis.refreshTopology();
+                    .until(() -> promoted.get(redis.keys.note(name)).endsWith(" done"));
+        } finally {
+            startAsReplica(dead);
         }
+    }
+
+    private void startAsReplica(int place) {
+        CLUSTER.start(place);
+        RedisCommands<String, String> replica =
+                at(RedisURI.create(CLUSTER.uris().get(place)));
+        await().atMost(FAILOVER)
+                .ignoreExceptions()
+                .until(() -> replica.info("replication").contains("master_link_status:up"));
+        redis.refreshTopology();
     }
 
     /** The second failover leads back to a node whose connection has stayed open. */

@@ -15,68 +15,33 @@ import io.distributedlock.spi.LockGrant;
 import io.distributedlock.spi.Renewal;
 import io.distributedlock.spi.support.LockTrial;
 import io.distributedlock.testserver.RedisServerExtension;
-import io.distributedlock.testserver.TcpProxy;
 import io.lettuce.core.KillArgs;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.SetArgs;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Holders keep their locks when Redis loses them in a restart or failover, and are told of any other loss. */
 @Tag("faults")
-class RedisReclaimTests extends AbstractRedisTests {
+class RedisReclaimTests extends AbstractFailoverTests {
 
     @RegisterExtension
     static final RedisServerExtension NEXT = RedisServerExtension.own();
 
-    private final List<Duration> reported = new CopyOnWriteArrayList<>();
-    private TcpProxy address;
-    private Redis next;
-
-    @BeforeEach
-    void openAddress() throws IOException {
-        address = closedAfterTheTest(new TcpProxy(redis.uri.getPort()));
-        next = closedAfterTheTest(redis.at(NEXT.uri()));
-        closedAfterTheTest(() -> next.commands().replicaofNoOne());
-    }
-
-    private RedisLockBackend backend() {
-        return backend(RedisURI.create("127.0.0.1", address.port()));
-    }
-
-    private RedisLockBackend backend(RedisURI uri) {
-        RedisLockBackend backend = closedAfterTheTest(redis.backend(uri));
-        backend.onPossibleLoss(reported::add);
-        backend.check().join();
-        return backend;
+    @Override
+    RedisServerExtension nextServer() {
+        return NEXT;
     }
 
     private LockEngine engine(RedisLockBackend backend) {
         return closedAfterTheTest(
                 LockEngine.builder(backend).shutdownTimeout(ZERO).build());
-    }
-
-    private void failOver() {
-        address.redirectTo(next.uri.getPort());
-        address.cut();
-    }
-
-    private void restartWithoutData() {
-        server.kill();
-        server.start();
-    }
-
-    private static Renewal renew(RedisLockBackend backend, LockGrant grant) {
-        return await().ignoreExceptions()
-                .until(() -> backend.renew(List.of(grant)).join().get(0), reply -> !(reply instanceof Renewal.Unknown));
     }
 
     @Test
@@ -95,7 +60,9 @@ class RedisReclaimTests extends AbstractRedisTests {
 
         restartWithoutData();
 
-        assertThat(wanted).allMatch(request -> rival.tryAcquire(request).isEmpty());
+        assertThat(wanted)
+                .allMatch(request ->
+                        rival.tryAcquire(request.waitTime(Duration.ofMillis(1))).isEmpty());
         assertThat(held)
                 .allSatisfy(lease -> assertThat(rival.inspect(lease.name()).holders())
                         .anyMatch(holder -> holder.holder().equals(lease.holder())

@@ -43,7 +43,11 @@ local simulated = {
     return subscribers(channel)
   end,
   set = function(key, value, unit, time, option)
-    assert(unit == 'px' or unit == 'pxat', 'only SET with PX or PXAT is simulated')
+    if not unit then
+      real.call('zrem', EXPIRIES, key)
+      return real.call('set', key, value)
+    end
+    assert(unit == 'px' or unit == 'pxat', 'of the expiries of SET, only PX and PXAT are simulated')
     local reply
     if option == 'get' then -- which Redis 6.0 lacks
       reply = real.call('getset', key, value)

@@ -1,5 +1,6 @@
 package io.distributedlock.internal.job;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.Lease;
@@ -7,6 +8,8 @@ import io.distributedlock.LockRequest;
 import io.distributedlock.redis.RedisLockBackend;
 import io.distributedlock.testserver.RedisServerExtension;
 import io.lettuce.core.RedisURI;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,6 +25,7 @@ class JobStoreRestartTests extends JobFixture {
     @RegisterExtension
     static final RedisServerExtension nonPersistent = RedisServerExtension.own();
 
+    private final List<RedisLockBackend> backends = new ArrayList<>();
     private Instance instance;
     private Instance late;
 
@@ -32,14 +36,16 @@ class JobStoreRestartTests extends JobFixture {
         late = new Instance("late", backend(server));
     }
 
-    private static RedisLockBackend backend(RedisServerExtension server) {
-        return RedisLockBackend.builder(RedisURI.create(server.uri())).build();
+    private RedisLockBackend backend(RedisServerExtension server) {
+        backends.add(RedisLockBackend.builder(RedisURI.create(server.uri())).build());
+        return backends.getLast();
     }
 
     @AfterEach
     void disconnect() {
         instance.engine.close();
         late.engine.close();
+        backends.forEach(RedisLockBackend::close);
     }
 
     @Test
@@ -54,13 +60,31 @@ class JobStoreRestartTests extends JobFixture {
         awaitRuns("one", "late");
     }
 
-    /** No record shows that the run is done. Later runs are not repeated. */
     @Test
-    void lateInstanceRepeatsTheLastRunIfTheStoreHasLostIt() {
-        connect(nonPersistent, "forgotten");
+    void lateInstanceSkipsARunThatTheStoreHasLost() {
+        connect(nonPersistent, "restored");
         instance.runAt(DUE);
         awaitRuns("one");
         nonPersistent.restart();
+        await().until(() -> backends.getFirst().isQueued(JOB));
+
+        late.runAt(DUE);
+
+        assertThat(runs).containsExactly("one");
+        late.runAt(DUE.plusSeconds(60));
+        awaitRuns("one", "late");
+    }
+
+    /** No record shows that the run is done. Later runs are not repeated. */
+    @Test
+    void lateInstanceRepeatsTheLastRunIfTheStoreHasLostItAndItsInstanceHasLeft() {
+        connect(nonPersistent, "forgotten");
+        instance.runAt(DUE);
+        awaitRuns("one");
+        instance.engine.close();
+        backends.getFirst().close();
+        nonPersistent.restart();
+        instance = new Instance("one", backend(nonPersistent));
         late.runAt(DUE);
         awaitRuns("one", "late");
 

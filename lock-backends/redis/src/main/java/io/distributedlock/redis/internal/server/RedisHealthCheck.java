@@ -150,7 +150,7 @@ public final class RedisHealthCheck {
         }
         if (config.getOrDefault("appendonly", "yes").equals("no")) {
             findings.add("appendonly is no: a Redis that crashes loses everything since its last snapshot,"
-                    + " including notes and the records of jobs; set appendonly to yes");
+                    + " including notes and the job records of stopped instances; set appendonly to yes");
         } else if (config.getOrDefault("appendfsync", "everysec").equals("no")) {
             findings.add("appendfsync is no: a machine that crashes loses the writes of the last 30s;"
                     + " set it to everysec, or to always");

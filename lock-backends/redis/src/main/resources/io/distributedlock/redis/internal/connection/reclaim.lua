@@ -1,8 +1,9 @@
 -- Restores a grant that the server has lost in a restart or failover, with its token. Returns false if the lock may
 -- have been granted or forcibly released since.
--- holder: '' if the grant is being released. age: the time since the former server last confirmed it, in ms.
+-- holder: begins with a space if it has released the lock, which is only kept. lease: 0 if there is nothing to restore.
+-- age: the time since the former server last confirmed it, in ms.
 local _, holder, token, count, lease, info, age = unpack(ARGV)
-if holder == '' then return false end
+if lease == '0' then return false end
 local last = token + count - 1
 
 -- Each grant and forced release raises slotToken, and each reclaim nameToken. Shared holders reclaim in any order.
@@ -18,6 +19,12 @@ end
 local joins = isShared(info) and isSharedLock()
 local present = value and string.match(value, '^%S* (%d+) ')
 if value and not joins and (not present or tonumber(present) > last) then return false end
+
+if string.sub(holder, 1, 1) == ' ' then
+  local function isListed(id) return string.match(redis.call('hget', holders, id) or '', '^%d+') == token end
+  if present == token or hasSeveralHolders() and (isListed('') or isListed(string.sub(holder, 2))) then return true end
+  holder, info = joins and holder or '', isShared(info) and string.match(info, '^%S+ ') or ''
+end
 
 reserve = function() return token, count end -- slotToken stays, or the other holders in this slot could not reclaim
 if joins then
