@@ -1,5 +1,6 @@
 package smoke;
 
+import java.util.Locale;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -50,10 +51,11 @@ class UnlockedRequestTests {
                 throws ReflectiveOperationException {
             ServerHttpRequest request = exchange.getRequest();
             for (Method getter : ServerHttpRequest.class.getMethods()) {
-                if (getter.getParameterCount() == 0 && !getter.getName().matches("mutate|getBody|getAttributes")) {
+                if (getter.getParameterCount() == 0 && !getter.getName().matches("mutate|getBody|getAttributes|getHeaders")) {
                     answers.put(name + " " + getter.getName(), withoutAddresses(getter.invoke(request)));
                 }
             }
+            request.getHeaders().forEach((header, values) -> answers.put(name + " " + header.toLowerCase(Locale.ROOT), withoutAddresses(values)));
             request.getAttributes().put("seen", true);
             answers.put(name + " attributes", request.getAttributes().get("tenant") + " " + exchange.getAttribute("seen"));
             answers.put(name + " body", body);
@@ -73,6 +75,7 @@ class UnlockedRequestTests {
         assertThat(answers("--lock.backend=memory"))
                 .containsEntry("get attributes", "north true")
                 .containsEntry("post body", "note")
+                .containsEntry("post x-tag", "[a, b]")
                 .isEqualTo(answers("--lock.enabled=false"));
     }
 

@@ -6,26 +6,24 @@ import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
-import org.springframework.util.ClassUtils;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Sinks;
 
 /** A WebFlux request that locked work can safely use after its client has left. */
 final class DetachedRequest extends ServerHttpRequestDecorator {
 
-    /** A servlet container reuses the headers of a request for the next one, which may be another user's. */
-    private static final boolean COPIES_HEADERS =
-            ClassUtils.isPresent("jakarta.servlet.ServletRequest", DetachedRequest.class.getClassLoader());
-
     private final HttpHeaders headers;
     private final Sinks.Empty<Void> disconnect = Sinks.empty();
 
     DetachedRequest(ServerHttpRequest request) {
         super(request);
-        this.headers = COPIES_HEADERS ? copyOf(request.getHeaders()) : request.getHeaders();
+        this.headers = copyOf(request.getHeaders());
     }
 
-    /** Spring 6 has no {@code HttpHeaders.copyOf}. */
+    /**
+     * A servlet container reuses the headers of a request for the next one, which may be another user's. Netty lists a
+     * header once for each spelling of its name, and Spring's own copy would then repeat its values.
+     */
     private static HttpHeaders copyOf(HttpHeaders live) {
         HttpHeaders copy = new HttpHeaders();
         live.forEach((name, values) -> copy.put(name, new ArrayList<>(values)));
