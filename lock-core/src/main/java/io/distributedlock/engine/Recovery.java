@@ -5,7 +5,8 @@ import java.time.Duration;
 
 /**
  * Reacts when the store may have lost its locks (ADR 0046). All leases are renewed at once. While the backend holds
- * back claims, their callers' wait time stands still, and the store does not count as down. Most new calls without a wait time fail.
+ * back claims, their callers' wait time stands still, and the store does not count as down. Most new calls without a
+ * wait time fail.
  */
 final class Recovery {
 

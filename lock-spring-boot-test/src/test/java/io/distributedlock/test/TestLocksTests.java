@@ -64,7 +64,7 @@ class TestLocksTests {
             manager.acquire(lock.minHoldTime(Duration.ofMinutes(1))).close();
             CompletableFuture<Void> waiter = CompletableFuture.runAsync(
                     () -> manager.acquire(lock).close(), Thread.ofPlatform().daemon()::start);
-            for (long end = System.nanoTime() + round % 100 * 3_000; System.nanoTime() < end; ) {
+            for (long end = System.nanoTime() + round % 100 * 3_000L; System.nanoTime() < end; ) {
                 Thread.onSpinWait();
             }
             locks.advance(Duration.ofSeconds(61));

@@ -57,7 +57,9 @@ final class JobRecordCopies {
         copies.computeIfPresent(name, (_, copy) -> copy.token() == token ? NoteWrite.none(copy.isPermanent()) : copy);
     }
 
-    /** A later token in the server prevails. Each text is read when it is sent, so that it cannot replace a newer one. */
+    /**
+     * A later token in the server prevails. Each text is read when it is sent, so that it cannot replace a newer one.
+     */
     void restore() {
         names().forEach(name -> scripts.leaveNote(name, () -> latest(name)));
     }
