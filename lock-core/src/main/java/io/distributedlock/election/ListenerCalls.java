@@ -1,5 +1,6 @@
 package io.distributedlock.election;
 
+import io.distributedlock.internal.Exits;
 import io.distributedlock.Lease;
 import io.distributedlock.internal.Durations;
 import java.time.Duration;
@@ -15,8 +16,11 @@ final class ListenerCalls {
 
     private static final Logger log = LoggerFactory.getLogger(ListenerCalls.class);
 
-    /** How long the lock is kept for a listener after the leadership has ended. */
+    /** How long {@code close} waits for a listener after the leadership has ended. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /** How long the lock is kept for a listener. A hung one must not leave the role without a leader. */
+    private static final Duration LONGEST_HAND_OVER = Duration.ofMinutes(1);
 
     /** How long {@code granted} may delay {@code revoked}, which then has the rest of the timeout. */
     private static final Duration GRANTED_TIMEOUT = TIMEOUT.dividedBy(2);
@@ -53,17 +57,18 @@ final class ListenerCalls {
         enqueue(leadership, true);
     }
 
-    /** Returns a future that completes when the listener has returned, or after the timeout. */
-    CompletableFuture<?> revoked(Lease leadership) {
+    /** Returns a future that completes when the listener has returned, or with false after the timeout. */
+    CompletableFuture<Boolean> revoked(Lease leadership) {
         CompletableFuture<Boolean> stopped = new CompletableFuture<>();
         Future<?> interrupt = delays.after(GRANTED_TIMEOUT, () -> interruptGranted(leadership));
         Future<?> timeout = delays.after(TIMEOUT, () -> {
             log.warn(
-                    "A leadership listener for role '{}' has not returned within {} of the end of the leadership,"
-                            + " so its work may overlap with the next leader's."
+                    "A leadership listener for role '{}' has not returned within {} of the end of the leadership."
+                            + " Its work overlaps with the next leader's if the lock is lost, or after {}."
                             + " Further events of this role wait until it returns",
                     role,
-                    Durations.format(TIMEOUT));
+                    Durations.format(TIMEOUT),
+                    Durations.format(LONGEST_HAND_OVER));
             stopped.complete(false);
         });
         enqueue(leadership, false).whenComplete((result, failure) -> {
@@ -72,6 +77,16 @@ final class ListenerCalls {
             stopped.complete(true);
         });
         return stopped;
+    }
+
+    /** Called after the timeout. Completes when the listener has returned, or is not expected to any more. */
+    synchronized CompletableFuture<?> lateReturn() {
+        if (running != null && (running.isClosing || Exits.isExiting(running.thread))) {
+            return CompletableFuture.completedFuture(null); // it waits for the shutdown
+        }
+        CompletableFuture<?> returned = last.copy();
+        Future<?> timeout = delays.after(LONGEST_HAND_OVER.minus(TIMEOUT), () -> returned.complete(null));
+        return returned.whenComplete((_, _) -> timeout.cancel(false));
     }
 
     /**

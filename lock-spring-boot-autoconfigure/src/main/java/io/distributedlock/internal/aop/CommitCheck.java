@@ -27,6 +27,7 @@ import org.springframework.util.ClassUtils;
 /**
  * Rolls a transaction back if a lock is lost before it commits, because another holder may have changed the data that
  * it read. That applies to the locks that were held when it began, and to those that code still holds at the commit.
+ * Before a blocking transaction commits its writes, the store confirms them (ADR 0052).
  * {@link CommitCheckPostProcessor} adds this listener to all transaction managers.
  */
 public final class CommitCheck implements TransactionExecutionListener {
@@ -109,12 +110,15 @@ public final class CommitCheck implements TransactionExecutionListener {
     public void beforeCommit(TransactionExecution transaction) {
         Check check = checks.get(transaction);
         try {
+            boolean isBlocking = !(transaction instanceof ReactiveTransaction);
+            if (isBlocking) {
+                ensureLocksAreHeld(transaction, check);
+            }
             if (check != null) {
                 check.ensureNotLost();
                 check.ensureFenced(transaction.getTransactionName());
             }
-            if (!(transaction instanceof ReactiveTransaction)) {
-                ensureOpenLeasesAreNotLost();
+            if (isBlocking) {
                 checkAgainAfterFlush(transaction, check);
                 OpenTransactions.committing(transaction);
             }
@@ -137,11 +141,10 @@ public final class CommitCheck implements TransactionExecutionListener {
                 return; // the session belongs to an outer transaction of another manager
             }
             try {
+                ensureLocksAreHeld(transaction, check);
                 if (check != null) {
                     check.ensureNotLost();
                 }
-                ensureOpenLeasesAreNotLost();
-                ReleaseAfterCompletion.ensureNoneIsLost();
             } catch (LockLostException lost) {
                 lostInFlush.put(transaction, lost);
                 throw lost;
@@ -149,16 +152,25 @@ public final class CommitCheck implements TransactionExecutionListener {
         });
     }
 
-    /** Code may lock inside the transaction, and unlock only after it, as in {@code afterCompletion}. */
-    private void ensureOpenLeasesAreNotLost() {
-        if (ThreadLeases.ofThread().isEmpty()) {
+    /** Includes the locks that were taken inside the transaction. Code may unlock them only after it. */
+    private void ensureLocksAreHeld(TransactionExecution transaction, @Nullable Check check) {
+        boolean threadHasLeases = !ThreadLeases.ofThread().isEmpty();
+        if (check == null && !threadHasLeases) {
             return; // saves a transaction without locks the lookup of the managers
         }
-        for (Lease lease : currentLeases()) {
-            if (lease instanceof EngineWiring.Deferrable own && own.awaitsClose()) {
-                Leases.ensureNotLost(lease);
+        List<Lease> needed = new ArrayList<>(check == null ? List.of() : check.leases());
+        if (threadHasLeases) {
+            currentLeases().stream()
+                    .filter(lease -> lease instanceof EngineWiring.Deferrable own && own.awaitsClose())
+                    .forEach(needed::add);
+        }
+        if (transaction.isNewTransaction()) {
+            ReleaseAfterCompletion.addNeededLeases(needed);
+            if (!transaction.isReadOnly()) {
+                Leases.confirm(needed);
             }
         }
+        needed.forEach(Leases::ensureNotLost);
     }
 
     @Override

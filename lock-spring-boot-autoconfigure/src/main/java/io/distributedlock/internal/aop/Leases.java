@@ -1,5 +1,6 @@
 package io.distributedlock.internal.aop;
 
+import io.distributedlock.internal.lease.EngineWiring.Deferrable;
 import io.distributedlock.Lease;
 import io.distributedlock.LockLostException;
 import io.distributedlock.LockManager;
@@ -85,6 +86,17 @@ record Leases(List<Lease> all) {
     /** Whether a lease was released, as opposed to held or lost. */
     static boolean isClosed(Lease lease) {
         return !lease.isHeld() && lossOf(lease) == null;
+    }
+
+    /** Asks each store once whether it still has its locks, so that {@link #ensureNotLost} knows. */
+    static void confirm(List<Lease> leases) {
+        List<Deferrable> left = leases.stream()
+                .filter(Deferrable.class::isInstance)
+                .map(Deferrable.class::cast)
+                .toList();
+        while (!left.isEmpty()) {
+            left = left.getFirst().confirm(left);
+        }
     }
 
     static void ensureNotLost(Lease lease) {

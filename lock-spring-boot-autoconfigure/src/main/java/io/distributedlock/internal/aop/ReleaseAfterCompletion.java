@@ -24,12 +24,12 @@ final class ReleaseAfterCompletion implements TransactionSynchronization {
         this.ignoresLoss = ignoresLoss;
     }
 
-    /** Throws if a lock is lost that the thread's transaction will release. */
-    static void ensureNoneIsLost() {
+    /** Adds the leases that the thread's transaction will release, unless it may commit without them. */
+    static void addNeededLeases(List<Lease> needed) {
         if (TransactionSynchronizationManager.isSynchronizationActive()) {
             for (TransactionSynchronization callback : TransactionSynchronizationManager.getSynchronizations()) {
-                if (callback instanceof ReleaseAfterCompletion release) {
-                    release.beforeCommit(false);
+                if (callback instanceof ReleaseAfterCompletion release && !release.ignoresLoss && !release.isReplaced) {
+                    needed.addAll(release.leases);
                 }
             }
         }
