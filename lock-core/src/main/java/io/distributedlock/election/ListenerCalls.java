@@ -1,8 +1,8 @@
 package io.distributedlock.election;
 
-import io.distributedlock.internal.Exits;
 import io.distributedlock.Lease;
 import io.distributedlock.internal.Durations;
+import io.distributedlock.internal.Exits;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;

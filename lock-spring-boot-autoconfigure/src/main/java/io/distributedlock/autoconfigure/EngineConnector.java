@@ -3,6 +3,7 @@ package io.distributedlock.autoconfigure;
 import io.distributedlock.LockListener;
 import io.distributedlock.LockManager;
 import io.distributedlock.engine.LockEngine;
+import io.distributedlock.internal.aop.AsyncVoidMethods;
 import io.distributedlock.internal.aop.ListenerContainers;
 import io.distributedlock.internal.lease.EngineWiring;
 import java.util.List;
@@ -92,6 +93,7 @@ final class EngineConnector implements BeanPostProcessor, PriorityOrdered, Smart
         if (wiring.connect(epoch)) {
             engines.add(engine);
             wiring.recognizeListeners(ListenerContainers::origin);
+            wiring.recognizeUnattended(AsyncVoidMethods::isOneRunning);
             transactions.ifAvailable(available -> available.connect(engine, name));
             listeners.addTo(wiring);
         }

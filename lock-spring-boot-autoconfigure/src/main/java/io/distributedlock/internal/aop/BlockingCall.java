@@ -7,6 +7,7 @@ import io.distributedlock.internal.declaration.CompletionType;
 import io.distributedlock.internal.declaration.LockedMethod;
 import io.distributedlock.internal.jpa.FreshReads;
 import io.distributedlock.internal.jpa.FreshReads.Transaction;
+import io.distributedlock.internal.lease.CallOptions.Origin;
 import org.jspecify.annotations.Nullable;
 
 /** A call whose thread blocks until the locks are granted, and holds them until the method has finished. */
@@ -26,7 +27,7 @@ record BlockingCall(GuardedInvocation invocation) {
         Leases leases;
         try {
             leases = invocation
-                    .options(ListenerContainers::origin)
+                    .options(this::origin)
                     .applyTo(() -> Leases.acquire(invocation.manager(), invocation.requests()));
         } catch (LockNotAcquiredException e) {
             return invocation.onContention(e);
@@ -57,6 +58,12 @@ record BlockingCall(GuardedInvocation invocation) {
             Blocking.join(scope.commitsEnded()); // the method may have stopped waiting for a reactive transaction
             leases.release(around, scope.ignoresLoss());
         }
+    }
+
+    private Origin origin() {
+        Origin origin = ListenerContainers.origin();
+        boolean isAwaited = invocation.locked().isAsync() && invocation.method().getReturnType() != void.class;
+        return origin == Origin.OTHER && !isAwaited ? Origin.MAYBE_UNATTENDED : origin;
     }
 
     /** Returns {@code null} if the call reads nothing again, or only after its fence. */

@@ -37,7 +37,10 @@ final class CallerContext {
     /** Each operator restores one captured value around a task. */
     private final List<UnaryOperator<Runnable>> captured;
 
-    private CallerContext(List<UnaryOperator<Runnable>> captured) {
+    private final Runnable check;
+
+    private CallerContext(List<UnaryOperator<Runnable>> captured, Runnable check) {
+        this.check = check;
         this.captured = captured;
     }
 
@@ -53,7 +56,12 @@ final class CallerContext {
         }
         captured.add(propagation.get());
         VALUES.forEach(value -> captured.add(value.get()));
-        return new CallerContext(captured);
+        return new CallerContext(captured, () -> {});
+    }
+
+    /** @param restored throws if a value is missing that cannot be restored */
+    CallerContext checking(Runnable restored) {
+        return new CallerContext(captured, restored);
     }
 
     private static List<Supplier<UnaryOperator<Runnable>>> values() {
@@ -152,6 +160,13 @@ final class CallerContext {
      * Runs a task in this context on the calling thread. Throws without running it if the context cannot be restored.
      */
     void run(Runnable work) {
+        runUnchecked(() -> {
+            check.run();
+            work.run();
+        });
+    }
+
+    private void runUnchecked(Runnable work) {
         Runnable inContext = work;
         for (UnaryOperator<Runnable> value : captured) {
             inContext = value.apply(inContext);
@@ -172,7 +187,7 @@ final class CallerContext {
                 }
             };
             try {
-                run(once);
+                runUnchecked(once);
             } finally {
                 once.run();
             }

@@ -1,10 +1,10 @@
 package io.distributedlock.internal.aop;
 
-import io.distributedlock.internal.lease.EngineWiring.Deferrable;
 import io.distributedlock.Lease;
 import io.distributedlock.LockLostException;
 import io.distributedlock.LockManager;
 import io.distributedlock.LockRequest;
+import io.distributedlock.internal.lease.EngineWiring.Deferrable;
 import io.distributedlock.internal.lease.EngineWiring.TakesTurns;
 import io.distributedlock.internal.lease.GroupRelease;
 import java.util.List;

@@ -11,16 +11,32 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.ClassUtils;
 
 /**
- * Recognizes the calls that a Kafka, RabbitMQ or JMS container makes, by the thread's stack. A listener's annotation
- * would miss the locked services that it calls, and would also apply when a web request calls the listener's method.
+ * Recognizes the calls of a Kafka, RabbitMQ, JMS, MQTT or Redis stream consumer, by the thread's stack. A listener's
+ * annotation would miss the locked services that it calls, and would also apply when a web request calls the listener's
+ * method.
  */
 public final class ListenerContainers {
 
-    private static final List<String> PACKAGES = Stream.of("kafka", "amqp.rabbit", "jms")
-            .map(broker -> "org.springframework." + broker + ".listener.")
-            .filter(name -> ClassUtils.isPresent(
-                    name + "AbstractMessageListenerContainer", ListenerContainers.class.getClassLoader()))
+    private static final ClassLoader LOADER = ListenerContainers.class.getClassLoader();
+
+    /** One class of each container's package. SQS, Pulsar and RocketMQ are left out, because they redeliver. */
+    private static final List<String> PACKAGES = Stream.of(
+                    "org.springframework.kafka.listener.AbstractMessageListenerContainer",
+                    "org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer",
+                    "org.springframework.jms.listener.AbstractMessageListenerContainer",
+                    "org.eclipse.paho.client.mqttv3.internal.CommsCallback",
+                    "org.eclipse.paho.mqttv5.client.internal.CommsCallback")
+            .filter(name -> ClassUtils.isPresent(name, LOADER))
+            .map(name -> ClassUtils.getPackageName(name) + ".")
             .toList();
+
+    /** Many applications have this package and few use it, so it counts only once one of its classes is loaded. */
+    private static final String REDIS_STREAMS = "org.springframework.data.redis.stream";
+
+    private static final boolean HAS_TRANSACTIONS =
+            ClassUtils.isPresent("org.springframework.transaction.TransactionExecution", LOADER);
+
+    private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.DROP_METHOD_INFO);
 
     /** Set while a thread of this library passes the result of a listener's call on. */
     private static final ThreadLocal<@Nullable Origin> CONTINUED = new ThreadLocal<>();
@@ -44,21 +60,21 @@ public final class ListenerContainers {
 
     /** Returns the origin of a call on this thread, which may also continue the asynchronous call of a listener. */
     public static Origin origin() {
-        if (PACKAGES.isEmpty()) {
+        if (PACKAGES.isEmpty() && LOADER.getDefinedPackage(REDIS_STREAMS) == null) {
             return Origin.OTHER;
         }
         AsyncCall around = AsyncCall.current();
         Origin inherited = around == null ? Objects.requireNonNullElse(CONTINUED.get(), Origin.OTHER) : around.origin();
-        if (inherited == Origin.OTHER
-                && StackWalker.getInstance().walk(frames -> frames.noneMatch(ListenerContainers::isOfContainer))) {
+        if (inherited == Origin.OTHER && STACK.walk(frames -> frames.noneMatch(ListenerContainers::isOfContainer))) {
             return Origin.OTHER;
         }
-        // The libraries of all these brokers depend on Spring's transactions.
-        return inherited == Origin.LISTENER_IN_TRANSACTION
-                        || TransactionSynchronizationManager.isActualTransactionActive()
-                        || OpenTransactions.exist()
+        return inherited == Origin.LISTENER_IN_TRANSACTION || (HAS_TRANSACTIONS && isInTransaction())
                 ? Origin.LISTENER_IN_TRANSACTION
                 : Origin.LISTENER;
+    }
+
+    private static boolean isInTransaction() {
+        return TransactionSynchronizationManager.isActualTransactionActive() || OpenTransactions.exist();
     }
 
     private static boolean isOfContainer(StackFrame frame) {
@@ -67,6 +83,6 @@ public final class ListenerContainers {
                 return true;
             }
         }
-        return false;
+        return frame.getClassName().startsWith(REDIS_STREAMS);
     }
 }

@@ -14,6 +14,7 @@ import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.attribute.StackMapFrameInfo.ObjectVerificationTypeInfo;
 import java.lang.classfile.attribute.StackMapFrameInfo.VerificationTypeInfo;
+import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LabelTarget;
@@ -34,8 +35,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A call, lambda or method reference whose receiver is proven to be the bean itself. For a static method, such as a
- * Kotlin lambda, one of the arguments is.
+ * A call, lambda or method reference whose receiver or argument is proven to be the bean itself.
  *
  * @param operands the positions of the operands that are the bean; a receiver has position 0
  * @param line the line in the source file; 0 if the class file has no line numbers
@@ -53,7 +53,8 @@ record CallOnThis(DirectMethodHandleDesc target, Set<Integer> operands, int line
      * Finds these calls in a method. The JDK follows the data: in a copy of the method, the bean has a type of its own,
      * and the stack map frame before each call shows which operands have that type.
      *
-     * @param parameters the positions of the method's parameters that are the bean; a receiver has position 0
+     * @param parameters the positions of the method's parameters that are the bean; a receiver has position 0.
+     *     Empty for a method of an inner class of the bean
      */
     static List<CallOnThis> allIn(MethodModel method, Set<Integer> parameters) {
         CodeModel copy = copy(method, parameters);
@@ -68,7 +69,8 @@ record CallOnThis(DirectMethodHandleDesc target, Set<Integer> operands, int line
                 stack = stacks.getOrDefault(target.label(), stack);
             } else if (element instanceof LineNumber number) {
                 line = number.line();
-            } else if (element instanceof InvokeInstruction call && mayBeOnABean(call)) {
+            } else if (element instanceof InvokeInstruction call
+                    && !call.owner().asSymbol().isArray()) {
                 DirectMethodHandleDesc target = targetOf(call);
                 int count = target.invocationType().parameterCount();
                 calls.add(new CallOnThis(target, positionsOfThis(stack, count), line));
@@ -79,7 +81,7 @@ record CallOnThis(DirectMethodHandleDesc target, Set<Integer> operands, int line
                 calls.add(new CallOnThis(body, positionsOfThis(stack, captured), line));
             }
         }
-        return calls.stream().filter(CallOnThis::isProven).toList();
+        return calls.stream().filter(call -> !call.operands.isEmpty()).toList();
     }
 
     /** Whether an override of the target runs in its place. */
@@ -87,7 +89,8 @@ record CallOnThis(DirectMethodHandleDesc target, Set<Integer> operands, int line
         return target.kind() == Kind.VIRTUAL || target.kind() == Kind.INTERFACE_VIRTUAL;
     }
 
-    private boolean isProven() {
+    /** Whether the bean is the receiver. A static method, such as a Kotlin lambda, gets it as an argument. */
+    boolean mayRunOnBean() {
         return switch (target.kind()) {
             case STATIC, INTERFACE_STATIC -> !operands.isEmpty();
             case CONSTRUCTOR -> false;
@@ -98,7 +101,7 @@ record CallOnThis(DirectMethodHandleDesc target, Set<Integer> operands, int line
     private static CodeModel copy(MethodModel method, Set<Integer> parameters) {
         MethodTypeDesc type = method.methodTypeSymbol();
         if (!method.flags().has(AccessFlag.STATIC)) {
-            type = type.insertParameterTypes(0, THIS);
+            type = type.insertParameterTypes(0, CD_Object);
         }
         for (int position : parameters) {
             type = type.changeParameterType(position, THIS);
@@ -110,12 +113,14 @@ record CallOnThis(DirectMethodHandleDesc target, Set<Integer> operands, int line
                         "copy",
                         marked,
                         ClassFile.ACC_STATIC,
-                        code -> method.code().orElseThrow().forEach(element -> copy(element, code))));
+                        code -> method.code()
+                                .orElseThrow()
+                                .forEach(element -> copy(element, code, parameters.isEmpty()))));
         return UNRELATED_TYPES.parse(file).methods().getFirst().code().orElseThrow();
     }
 
     /** A jump makes the JDK write a frame. A cast would hide the bean's type. */
-    private static void copy(CodeElement element, CodeBuilder code) {
+    private static void copy(CodeElement element, CodeBuilder code, boolean isOfInnerClass) {
         if (element instanceof InvokeInstruction || element instanceof InvokeDynamicInstruction) {
             Label next = code.newLabel();
             code.goto_(next).labelBinding(next);
@@ -124,16 +129,21 @@ record CallOnThis(DirectMethodHandleDesc target, Set<Integer> operands, int line
                 && cast.opcode() == Opcode.CHECKCAST
                 && !cast.type().asSymbol().isArray()) {
             code.nop();
+        } else if (element instanceof FieldInstruction field
+                && field.opcode() == Opcode.GETFIELD
+                && field.name().equalsString("this$0")
+                && isOfInnerClass) {
+            code.getfield(THIS, "outer", THIS); // the outer object of an inner class
         } else {
             code.with(element);
         }
     }
 
-    private static boolean mayBeOnABean(InvokeInstruction call) {
-        return !call.name().equalsString("<init>") && !call.owner().asSymbol().isArray();
-    }
-
     private static DirectMethodHandleDesc targetOf(InvokeInstruction call) {
+        if (call.name().equalsString("<init>")) {
+            return MethodHandleDesc.ofConstructor(
+                    call.owner().asSymbol(), call.typeSymbol().parameterArray());
+        }
         Kind kind = switch (call.opcode()) {
             case INVOKESTATIC -> Kind.STATIC;
             case INVOKESPECIAL -> Kind.SPECIAL;

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
@@ -30,6 +31,9 @@ import org.springframework.scheduling.annotation.Scheduled;
 
 /** A method with its lock annotations, which are parsed and validated once. */
 public final class LockedMethod {
+
+    /** Matches a lock name with a variable inside an expression. */
+    private static final Pattern USES_ARGUMENT = Pattern.compile("#\\{.*(#[^{]|\\bargs\\b)");
 
     private final Method method;
     private final DistributedLock common;
@@ -77,6 +81,9 @@ public final class LockedMethod {
         this.isScheduled = annotations.isPresent(Scheduled.class);
         if (!JobSchedule.annotations(method).isEmpty() && (schedule == null || !schedule.isOff())) {
             rejectUnclearJob(declarations.get(0).times());
+        }
+        if (JobSchedule.annotations(method).isEmpty() && hasAutoMinHoldTime()) {
+            rejectJobForEachArgument();
         }
         this.skipOrFallback = new SkipOrFallback(common, method, targetClass);
     }
@@ -178,6 +185,18 @@ public final class LockedMethod {
     /** Whether the minHoldTime follows the schedule, as that of {@link ScheduledLock} does by default. */
     public boolean hasAutoMinHoldTime() {
         return declarations.get(0).isAuto();
+    }
+
+    /** A loop over such calls reaches each name at another time on each instance. */
+    private void rejectJobForEachArgument() {
+        if (method.getParameterCount() > 0 && declarations.get(0).templates().anyMatch(USES_ARGUMENT.asPredicate())) {
+            throw new InvalidLockException(
+                    method,
+                    "it has no schedule, so its runs are not recorded, and an instance that calls it over 30 s after"
+                            + " another would repeat the work",
+                    "Put @ScheduledLock on the @Scheduled method that calls it, or set a minHoldTime that outlasts"
+                            + " the slowest instance's run of that method");
+        }
     }
 
     /** Both meanings are in use, and a wrong guess would silently repeat or drop work. */

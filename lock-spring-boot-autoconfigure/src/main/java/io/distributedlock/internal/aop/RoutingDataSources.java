@@ -1,0 +1,50 @@
+package io.distributedlock.internal.aop;
+
+import java.lang.reflect.Method;
+import java.util.Objects;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.util.ReflectionUtils;
+
+/** Asks Spring's routing {@code DataSource} for its choice, without taking a connection. */
+final class RoutingDataSources {
+
+    private static final Method CURRENT_KEY = Objects.requireNonNull(
+            ReflectionUtils.findMethod(AbstractRoutingDataSource.class, "determineCurrentLookupKey"));
+
+    static {
+        ReflectionUtils.makeAccessible(CURRENT_KEY);
+    }
+
+    private RoutingDataSources() {}
+
+    /** Returns the router that a bean is or wraps, if any. */
+    static @Nullable Object behind(@Nullable Object bean) {
+        if (!(bean instanceof DataSource)) {
+            return null;
+        }
+        Object target = AopProxyUtils.getSingletonTarget(bean);
+        if (target != null) {
+            return behind(target);
+        }
+        return switch (bean) {
+            case DelegatingDataSource wrapper -> behind(wrapper.getTargetDataSource());
+            case AbstractRoutingDataSource router -> router;
+            default -> null;
+        };
+    }
+
+    /** Empty for the default database, even if it also has a key. */
+    @SuppressWarnings("ReferenceEquality")
+    static Optional<Object> currentKey(Object bean) {
+        AbstractRoutingDataSource router = (AbstractRoutingDataSource) bean;
+        DataSource byDefault = router.getResolvedDefaultDataSource();
+        return Optional.ofNullable(ReflectionUtils.invokeMethod(CURRENT_KEY, router))
+                .filter(key ->
+                        byDefault == null || router.getResolvedDataSources().get(key) != byDefault);
+    }
+}
