@@ -1,6 +1,7 @@
 package io.distributedlock.engine;
 
 import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -12,8 +13,10 @@ import io.distributedlock.LossReason;
 import io.distributedlock.memory.InMemoryLockBackend;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -146,5 +149,46 @@ class ShutdownTests extends EngineFixture {
         stopped.acquire(order.minHoldTime(ofMinutes(30))).close();
         assertThat(other.tryAcquire(order)).as("kept for its minHoldTime again").isEmpty();
         stopped.stop();
+    }
+
+    @Test
+    void onlyTheLocksOfWorkThatGoesOnStayTakenForALease() throws Exception {
+        CompletableFuture<Boolean> mayEnd = new CompletableFuture<>();
+        Thread worker = Thread.ofPlatform().start(() -> {
+            try (Lease lease = stopped.acquire(order)) {
+                mayEnd.join();
+            }
+        });
+        await().until(() -> !stopped.held().isEmpty());
+        Thread.ofPlatform()
+                .start(() -> stopped.acquire(LockRequest.of("of a dead thread")))
+                .join();
+        stopped.acquireAsync(LockRequest.of("of the application")).join();
+        stopped.startCall(List.of(LockRequest.of("of a future").leaseTime(ofSeconds(15))))
+                .granted()
+                .join();
+        List<String> names = List.of(order.name(), "of a dead thread", "of the application", "of a future", "own");
+        Predicate<String> isTaken = name ->
+                other.tryAcquire(LockRequest.of(name)).map(Lease::release).isEmpty();
+
+        try (Lease own = stopped.acquire(LockRequest.of("own"))) {
+            stopped.close();
+        }
+
+        time.pass(ofSeconds(14));
+        assertThat(names).filteredOn(isTaken).containsExactly(order.name(), "of a future");
+        time.pass(ofSeconds(2));
+        assertThat(names).noneMatch(isTaken);
+        mayEnd.complete(true);
+        worker.join();
+    }
+
+    @Test
+    void stopNowFreesTheLocksOfWorkToo() {
+        stopped.startCall(List.of(order)).granted().join();
+
+        stopped.stopNow();
+
+        assertThat(other.tryAcquire(order)).hasValueSatisfying(Lease::close);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.Lease;
+import io.distributedlock.LockListener;
 import io.distributedlock.LockRequest;
 import io.distributedlock.engine.LockEngine;
 import io.distributedlock.engine.LockEngineBuilder;
@@ -59,6 +60,11 @@ final class Instances implements AutoCloseable {
         return builder("with short leases", fixture.one())
                 .leaseTime(fixture.shortLease())
                 .build();
+    }
+
+    /** Another engine on the first client, with a listener. The test must close it. */
+    LockEngine withListener(LockListener listener) {
+        return builder("with a listener", fixture.one()).listener(listener).build();
     }
 
     /** The smallest token that no caller on this lease's instance can have received by a local hand-off. */
@@ -150,6 +156,8 @@ final class Instances implements AutoCloseable {
     @Override
     public void close() throws Exception {
         try (BackendFixture closing = fixture) {
+            one.stopNow();
+            two.stopNow();
             one.close();
             two.close();
             threads.shutdownNow();

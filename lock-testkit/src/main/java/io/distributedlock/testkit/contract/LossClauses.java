@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.distributedlock.Lease;
 import io.distributedlock.LeaseGroup;
+import io.distributedlock.LeaseInfo;
+import io.distributedlock.LockListener;
 import io.distributedlock.LockLostException;
 import io.distributedlock.LockRequest;
 import io.distributedlock.LossReason;
 import io.distributedlock.ReleaseOutcome;
 import io.distributedlock.engine.LockEngine;
+import io.distributedlock.internal.lease.EngineWiring.Deferrable;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -44,6 +47,55 @@ abstract class LossClauses extends ManagerClauses {
         assertThatThrownBy(lease::ensureHeld)
                 .isInstanceOf(LockLostException.class)
                 .hasMessageContaining(name);
+    }
+
+    @Test
+    @DisplayName("is detected when a commit asks for it, and a held one is not taken for lost")
+    void isNoticedBeforeACommit() throws Exception {
+        Lease kept = one.acquire(both.request(1));
+        Lease lost = one.acquire(both.request());
+        both.fixture.expire(name);
+        both.letPass(Duration.ofMillis(150));
+        List<Deferrable> leases = List.of((Deferrable) kept, (Deferrable) lost);
+
+        leases.getFirst().confirm(leases);
+
+        // On a busy machine, the reply can come after the commit has stopped waiting. The first renewal is due later.
+        both.eventually(
+                both.fixture.baseTimeout(), () -> assertThat(lost.isHeld()).isFalse());
+        assertThat(kept.isHeld()).isTrue();
+    }
+
+    @Test
+    @DisplayName("is reported to listeners if its release is the first to notice")
+    void isReportedByItsRelease() throws Exception {
+        CompletableFuture<LossReason> reported = new CompletableFuture<>();
+        try (LockEngine engine = both.withListener(new LockListener() {
+            @Override
+            public void lost(LeaseInfo lease, LossReason reason, Duration late) {
+                reported.complete(reason);
+            }
+        })) {
+            Lease lease = engine.acquire(both.request());
+            both.fixture.expire(name);
+
+            lease.close();
+
+            assertThat(both.resultOf(reported)).isEqualTo(LossReason.NOT_HELD);
+        }
+    }
+
+    @Test
+    @DisplayName("blocks others for one more lease if a shutdown has ended it, and its work goes on")
+    void staysTakenAfterAShutdown() throws Exception {
+        Duration time = both.fixture.shortLease();
+        both.resultOf(one.startCall(List.of(both.shortLease())).granted());
+        long before = System.nanoTime();
+
+        one.stop();
+
+        both.resultOf(both.onAnotherThread(() -> two.acquire(both.request())));
+        assertThat(Duration.ofNanos(System.nanoTime() - before)).isGreaterThan(time.dividedBy(2));
     }
 
     @Test
