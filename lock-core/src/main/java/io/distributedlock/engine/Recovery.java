@@ -1,5 +1,6 @@
 package io.distributedlock.engine;
 
+import java.util.List;
 import io.distributedlock.spi.LockBackend;
 import java.time.Duration;
 
@@ -46,13 +47,22 @@ final class Recovery {
     /**
      * Whether a caller without a wait time arrives in a pause. After a delay, it would meet calls that came seconds
      * apart, and miss the other half of a double submit, because instances do not pause for the same time.
+     *
+     * @param held the caller's locks. A running job must not fail halfway
      */
-    boolean refuses(Waiter waiter) {
+    boolean refuses(Waiter waiter, List<LeaseHandle> held) {
         return pauseEnds - waiter.since() > 0
                 && waiter.request().askedWaitTime().isZero()
                 && !toleratesDelay(waiter.request())
                 && backend.isQueued(waiter.name())
-                && !queues.isHeldHere(waiter.name());
+                && held.stream().noneMatch(outer -> outer.lease().request().isJobOrElection())
+                && !isHeldHere(waiter.request());
+    }
+
+    /** A queue knows only its exclusive holder. */
+    private boolean isHeldHere(ResolvedRequest request) {
+        return queues.isHeldHere(request.name())
+                || (queues.isInUse(request) && watchdog.all().stream().anyMatch(lease -> lease.name().equals(request.name())));
     }
 
     /** Records or a minHoldTime prevent a second run, and a call with {@code onOutage} prefers one to a failure. */

@@ -114,6 +114,25 @@ class RecoveryTests extends EngineFixture {
     }
 
     @Test
+    void secondReaderAndCallInsideAJobWaitForTheEndOfThePause() {
+        CompletableFuture<Lease> firstReader = engine.acquireAsync(order.shared());
+        time.pass(ofSeconds(1));
+        backend.pause(time, PAUSE);
+        CompletableFuture<Lease> reader = engine.acquireAsync(order.shared().waitTime(ZERO));
+        time.pass(PAUSE.plusMillis(1));
+        assertThat(reader).isCompleted();
+        List.of(firstReader, reader).forEach(call -> call.join().close());
+
+        try (Lease job = CallOptions.JOB.applyTo(() -> engine.acquire(LockRequest.of("job")))) {
+            backend.pause(time, PAUSE);
+            CompletableFuture<Lease> item = engine.acquireAsync(order.waitTime(ZERO));
+            time.pass(PAUSE.plusMillis(1));
+            assertThat(item).isCompleted();
+            item.join().close();
+        }
+    }
+
+    @Test
     void pauseOfAnotherShardFailsNoCall() {
         backend.lossListener.accept(PAUSE);
 
