@@ -182,7 +182,7 @@ lane_spring-boot() {
   small=LinkTests,SmokeApplicationTests
   full=$small,StarterTests,StoreTests,FeatureTests,TwoInstancesTests,JdbcSliceTests,WebMvcSliceTests,TestLocksTests
   full+=,RedissonSettingsTests,RollingMigrationTests,FromRedissonTests,MovedShopTests,UnusualBeansTests
-  full+=,KafkaRecipeTests,JmsRecipeTests
+  full+=,KafkaRecipeTests,JmsRecipeTests,MqttListenerTests
   full+=,ForeignPropertyTests,NextRequestTests,TomcatHolderTests,JettyHolderTests,DoubleClickTests,ParallelCallsTests,ReadmeTests
   full+=,UnlockedRequestTests,ZooKeeperTlsTests
   boot3=$full,AloneTests,CoroutineAloneTests,AlwaysLockedTests,CoroutineAlwaysLockedTests,DestroyedJobTests

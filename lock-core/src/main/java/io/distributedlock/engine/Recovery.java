@@ -1,8 +1,8 @@
 package io.distributedlock.engine;
 
-import java.util.List;
 import io.distributedlock.spi.LockBackend;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Reacts when the store may have lost its locks (ADR 0046). All leases are renewed at once. While the backend holds
@@ -56,13 +56,7 @@ final class Recovery {
                 && !toleratesDelay(waiter.request())
                 && backend.isQueued(waiter.name())
                 && held.stream().noneMatch(outer -> outer.lease().request().isJobOrElection())
-                && !isHeldHere(waiter.request());
-    }
-
-    /** A queue knows only its exclusive holder. */
-    private boolean isHeldHere(ResolvedRequest request) {
-        return queues.isHeldHere(request.name())
-                || (queues.isInUse(request) && watchdog.all().stream().anyMatch(lease -> lease.name().equals(request.name())));
+                && watchdog.all().stream().noneMatch(lease -> lease.name().equals(waiter.name()));
     }
 
     /** Records or a minHoldTime prevent a second run, and a call with {@code onOutage} prefers one to a failure. */

@@ -9,9 +9,13 @@ import io.distributedlock.memory.InMemoryLockBackend;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -227,7 +231,47 @@ class HandOverTests {
 
         assertThat(Duration.ofNanos(System.nanoTime() - start))
                 .isBetween(LISTENER_TIMEOUT, LISTENER_TIMEOUT.plusSeconds(5));
-        assertThat(both.locks.held()).isEmpty();
+        assertThat(both.locks.held()).as("while the listeners run").hasSize(2);
+        mayReturn.countDown();
+        until(() -> both.locks.held().isEmpty());
+    }
+
+    @Test
+    void hungListenerKeepsTheLockForAMinute() {
+        ManualTime time = new ManualTime();
+        old.onRevoked = mayReturn::await;
+        Candidate candidate =
+                new Candidate(old.locks, ROLE, old, Thread.ofPlatform().daemon()::start, time);
+        candidate.start();
+        until(candidate::isLeader);
+
+        CompletableFuture<?> closed = candidate.leave();
+
+        until(() -> events.contains("old is stopping"));
+        time.passTo(Duration.ofSeconds(59));
+        assertThat(closed).isDone();
+        assertThat(old.locks.held()).hasSize(1);
+        time.passTo(Duration.ofSeconds(60));
+        assertThat(old.locks.held()).isEmpty();
+    }
+
+    private static final class ManualTime implements Delays {
+
+        private final NavigableMap<Duration, CompletableFuture<Boolean>> due = new TreeMap<>();
+        private Duration now = Duration.ZERO;
+
+        @Override
+        public Future<?> after(Duration delay, Runnable task) {
+            CompletableFuture<Boolean> time = due.computeIfAbsent(now.plus(delay), _ -> new CompletableFuture<>());
+            return time.thenRun(task);
+        }
+
+        void passTo(Duration end) {
+            while (!due.headMap(end, true).isEmpty()) {
+                now = due.firstKey();
+                due.pollFirstEntry().getValue().complete(true);
+            }
+        }
     }
 
     @Test

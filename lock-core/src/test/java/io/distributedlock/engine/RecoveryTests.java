@@ -125,7 +125,8 @@ class RecoveryTests extends EngineFixture {
 
         try (Lease job = CallOptions.JOB.applyTo(() -> engine.acquire(LockRequest.of("job")))) {
             backend.pause(time, PAUSE);
-            CompletableFuture<Lease> item = engine.acquireAsync(order.waitTime(ZERO));
+            CompletableFuture<LeaseGroup> item =
+                    engine.startCall(List.of(order.waitTime(ZERO))).granted();
             time.pass(PAUSE.plusMillis(1));
             assertThat(item).isCompleted();
             item.join().close();

@@ -77,6 +77,19 @@ class RedisAddressWarningTests {
                 assertThat(context.getBean(LockBackend.class).description()).doesNotContain("localhost:6379"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"port=6380", "database=2", "password=secret"})
+    void hostUnderThePrefixOfBoot2IsRefusedBesideOtherSettingsOfSpringData(String setting) {
+        ApplicationContextRunner application = withSpringData.withPropertyValues("spring.data.redis." + setting);
+
+        application
+                .withPropertyValues("spring.redis.host=cache.invalid")
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("(cache.invalid)"));
+        application
+                .withPropertyValues("spring.redis.host=localhost", "spring.redis.port=6380")
+                .run(context -> assertThat(context).hasNotFailed());
+    }
+
     @Test
     void refusalNamesTheServer() {
         withSpringData

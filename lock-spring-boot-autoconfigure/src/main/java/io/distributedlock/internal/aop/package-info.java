@@ -12,14 +12,14 @@
  *       granted, a {@code LockScope} exposes them to inner code, and {@code RunningCall} decides how the call ends.
  *       {@code LossWatch}, {@code LossInterrupt} and {@code SelfShutdown} detect and classify losses.
  *       {@code MethodCheck} runs directly around the method, and reports if inner advice has taken it out of its lock.
- *       {@code ListenerContainers} recognizes the calls of message listeners.
+ *       {@code ListenerContainers} and {@code AsyncVoidMethods} recognize the calls that wait longer.
  *   <li><b>By return type:</b> {@code BlockingCall}; {@code FutureCall}, with its {@code FutureWork}; or
  *       {@code ReactiveCall}, with a {@code LockedSubscription} (waiting) and a {@code LockedStream} (holding) per
  *       subscriber. {@code StreamMethod} calls the method itself. {@code Uncancelled} lets a {@code Mono} outlast a
  *       cancellation, and with {@code LockedRequests} a WebFlux request.
  *   <li><b>Context on other threads:</b> {@code AsyncCall}, carried by {@code CallScopedFlux} and
  *       {@code CoroutineElement} (installed by {@code Coroutines}); {@code CallerContext} and
- *       {@code AsyncRequestAttributes}.
+ *       {@code AsyncRequestAttributes}. {@code TenantCheck} asks {@code RoutingDataSources} whether one is missing.
  *   <li><b>Transactions:</b> {@code SurroundingTransaction} (with {@code ReleaseAfterCompletion}) and
  *       {@code ReactiveTransactions} (with {@code OmittedCompletion}) defer the release, {@code SpringNoteTransactions}
  *       defers notes, or rejects them if {@code OpenReactiveTransactions} reports a reactive transaction,

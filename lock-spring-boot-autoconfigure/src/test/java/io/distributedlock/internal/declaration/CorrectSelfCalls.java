@@ -9,6 +9,9 @@ import io.distributedlock.annotation.Guarantee;
 import io.distributedlock.annotation.OnContention;
 import io.distributedlock.internal.declaration.SelfInvocations.Payments;
 import java.util.List;
+import java.util.TimerTask;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
 import org.springframework.aop.framework.AopContext;
@@ -288,6 +291,45 @@ final class CorrectSelfCalls {
         @DistributedLock("#{#ids.!['order:' + #this]}")
         public void checkout(List<Long> ids) {
             ids.forEach(this::pay);
+        }
+    }
+
+    static class InnerClassUnderTheLock extends Payments {
+
+        @DistributedLock("order:#{#id}")
+        public void checkout(long id) {
+            new TimerTask() {
+                @Override
+                public void run() {
+                    pay(id);
+                }
+            }.run();
+        }
+    }
+
+    static class InnerClassWithAnotherReceiver extends Payments {
+
+        public Runnable checkout(Payments proxy) {
+            return new TimerTask() {
+                @Override
+                public void run() {
+                    proxy.pay(InnerClassWithAnotherReceiver.this.hashCode());
+                }
+            };
+        }
+    }
+
+    static class RemovesItself implements Runnable {
+
+        private final ThreadPoolExecutor pool = new ScheduledThreadPoolExecutor(1);
+
+        @Override
+        @DistributedLock("task")
+        public void run() {}
+
+        public String stop() {
+            pool.remove(this);
+            return String.valueOf(this);
         }
     }
 }

@@ -17,11 +17,15 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.OverridingClassLoader;
+import org.springframework.data.redis.connection.Message;
+import org.springframework.data.redis.listener.KeyExpirationEventMessageListener;
+import org.springframework.data.redis.listener.RedisMessageListenerContainer;
 
 /** A call of a locked method on {@code this} stops the startup. */
 class SelfInvocationCheckTests {
@@ -61,6 +65,36 @@ class SelfInvocationCheckTests {
     @MethodSource("correct")
     void correctBeanStarts(Class<?> bean) {
         application(bean).run(context -> assertThat(context).hasNotFailed());
+    }
+
+    static class Expiries extends KeyExpirationEventMessageListener {
+
+        Expiries() {
+            super(new RedisMessageListenerContainer());
+        }
+
+        @Override
+        @DistributedLock("expiry")
+        public void onMessage(Message message, byte[] pattern) {}
+    }
+
+    static class OwnThread implements Runnable {
+
+        @Override
+        @DistributedLock("task")
+        public void run() {}
+
+        public void start() {
+            new Thread(this).start();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {Expiries.class, OwnThread.class})
+    void beanThatRegistersItselfAsALockedCallbackIsRefused(Class<?> bean) {
+        application(bean)
+                .run(context -> assertThat(StartupFailure.descriptionOf(context))
+                        .containsPattern("passes 'this' to (addMessageListener|new Thread)\\(\\) in line \\d+"));
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.distributedlock.annotation.OnContention;
 import jakarta.annotation.PostConstruct;
 import java.time.Duration;
 import java.util.List;
+import java.util.TimerTask;
 import java.util.function.LongConsumer;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.context.event.EventListener;
@@ -251,5 +252,36 @@ final class SelfInvocations {
 
         @DistributedLock("orders")
         public void pay() {}
+    }
+
+    static class FromAnonymousClass extends Payments {
+
+        public Runnable checkout(long id) {
+            return new TimerTask() {
+                @Override
+                public void run() {
+                    pay(id);
+                }
+            };
+        }
+    }
+
+    static class FromNestedInnerClasses extends Payments {
+
+        private final class Step {
+
+            TimerTask task(long id) {
+                return new TimerTask() {
+                    @Override
+                    public void run() {
+                        List.of(id).forEach(each -> pay(each));
+                    }
+                };
+            }
+        }
+
+        public void checkout(long id) {
+            new Step().task(id).run();
+        }
     }
 }

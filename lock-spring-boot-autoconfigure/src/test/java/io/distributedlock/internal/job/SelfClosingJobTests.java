@@ -203,7 +203,8 @@ class SelfClosingJobTests extends SpringJobFixture {
 
     @Test
     void streamThatAShutdownInterruptsIsResumedByTheNextInstance() {
-        ApplicationContextRunner instance = instance(EndlessStream.class).withPropertyValues("lock.shutdown-timeout=0");
+        ApplicationContextRunner instance =
+                instance(EndlessStream.class).withPropertyValues("lock.shutdown-timeout=0", "lock.lease-time=3s");
         instance.run(application -> {
             fireAt(DUE, application);
             await().until(() -> !seen.all.isEmpty());

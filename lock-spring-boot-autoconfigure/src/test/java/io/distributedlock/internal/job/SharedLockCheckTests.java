@@ -4,18 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.distributedlock.annotation.ScheduledLock;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.ResourceLock;
-import org.junit.jupiter.api.parallel.Resources;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.scheduling.annotation.Scheduled;
 
-@ExtendWith(OutputCaptureExtension.class)
-@ResourceLock(Resources.GLOBAL)
 class SharedLockCheckTests extends SpringJobFixture {
-
-    private static final String WARNING = "have the same lock";
 
     static class Copied {
 
@@ -41,10 +32,23 @@ class SharedLockCheckTests extends SpringJobFixture {
     }
 
     @Test
-    void twoJobsWithOneNameStartWithAWarning(CapturedOutput log) {
-        application(Copied.class).run(context -> assertThat(context).hasNotFailed());
+    void twoJobsThatWouldSkipEachOtherAreRefused() {
+        application(Copied.class)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasMessageContainingAll(
+                                "'stock'", "Copied.frequent()", "Copied.nightly()", "takeOver = true"));
+    }
 
-        assertThat(log).containsOnlyOnce(WARNING + " 'stock'").contains("Copied.frequent()", "Copied.nightly()");
+    static class OneWaits {
+
+        @Scheduled(cron = "0 * * * * *")
+        @ScheduledLock("stock")
+        public void frequent() {}
+
+        @Scheduled(cron = "0 0 2 * * *")
+        @ScheduledLock(name = "stock", takeOver = true)
+        public void nightly() {}
     }
 
     @Test
@@ -58,11 +62,11 @@ class SharedLockCheckTests extends SpringJobFixture {
 
     static class SameSchedule {
         @Scheduled(cron = "0 0 2 * * *")
-        @ScheduledLock(name = "stock", minHoldTime = "${hold:auto}")
+        @ScheduledLock(name = "stock")
         public void count() {}
 
         @Scheduled(cron = "${nightly:0 0 2 * * *}")
-        @ScheduledLock(name = "stock", minHoldTime = "${hold:auto}")
+        @ScheduledLock(name = "stock")
         public void order() {}
     }
 
@@ -72,18 +76,38 @@ class SharedLockCheckTests extends SpringJobFixture {
                 .run(context -> assertThat(context)
                         .getFailure()
                         .hasMessageContainingAll("count()", "order()", "'stock'", "Give each its own name"));
-        application(SameSchedule.class)
-                .withPropertyValues("hold=0")
-                .run(context -> assertThat(context).hasNotFailed());
     }
 
     @Test
-    void jobsThatAreDisabledOrWaitForEachOtherGetNone(CapturedOutput log) {
+    void jobsThatAreDisabledOrWaitForEachOtherStart() {
         application(Copied.class)
                 .withPropertyValues("nightly=-")
                 .run(context -> assertThat(context).hasNotFailed());
         application(Waiting.class).run(context -> assertThat(context).hasNotFailed());
+        application(OneWaits.class).run(context -> assertThat(context).hasNotFailed());
+    }
 
-        assertThat(log).doesNotContain(WARNING);
+    static class ForEachTenant {
+
+        @ScheduledLock("invoice:#{#tenant}")
+        public void bill(String tenant) {}
+    }
+
+    static class WithoutSchedule {
+
+        @ScheduledLock(name = "invoice:#{#tenant}", minHoldTime = "6h")
+        public void bill(String tenant) {}
+
+        @ScheduledLock("report:#{@environment.getProperty('region', 'eu')}")
+        public void report(Object contextOfAnotherScheduler) {}
+    }
+
+    @Test
+    void jobForEachArgumentNeedsAMinHoldTime() {
+        application(ForEachTenant.class)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasMessageContainingAll("bill(String)", "has no schedule", "set a minHoldTime"));
+        application(WithoutSchedule.class).run(context -> assertThat(context).hasNotFailed());
     }
 }

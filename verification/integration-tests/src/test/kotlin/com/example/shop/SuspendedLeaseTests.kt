@@ -19,6 +19,7 @@ import org.junit.jupiter.api.parallel.Isolated
 import org.springframework.boot.test.system.CapturedOutput
 import org.springframework.boot.test.system.OutputCaptureExtension
 import java.time.Duration
+import java.util.Optional
 import java.util.concurrent.atomic.AtomicInteger
 
 /** Kotlin's `use` around a suspension: coroutines share a thread, and resume on another. */
@@ -54,8 +55,49 @@ class SuspendedLeaseTests {
     }
 
     @Test
-    fun leaseOfAThreadLetsOtherCoroutinesInAndIsReported(output: CapturedOutput) {
-        assertThat(overlap { locks -> locks.acquire(request) }).isEqualTo(8)
+    fun secondCoroutineOnTheThreadIsRefused() {
+        val ways = listOf<suspend (LockManager) -> AutoCloseable>(
+            { locks -> locks.acquire(request) },
+            { locks -> locks.tryAcquire(request).orElseThrow() },
+            { locks -> locks.acquireAll(listOf(request)) },
+            { locks ->
+                val lock = locks.asLock(request.name())
+                lock.lock()
+                AutoCloseable(lock::unlock)
+            },
+        )
+        Locking.application().run { context ->
+            val locks = context.getBean(LockManager::class.java)
+            for ((first, second) in ways.flatMap { first -> ways.map { first to it } }) {
+                runBlocking {
+                    val response = CompletableDeferred<Unit>()
+                    launch(start = CoroutineStart.UNDISPATCHED) { first(locks).use { response.await() } }
+
+                    val refusal = runCatching { second(locks).close() }.exceptionOrNull()
+
+                    response.complete(Unit)
+                    assertThat(refusal).hasMessageContainingAll("'import'", "acquireAsync(request).await()")
+                }
+            }
+        }
+    }
+
+    @Test
+    fun blockThatNeverSuspendsMayReenterInOtherWays() {
+        Locking.application().run { context ->
+            val locks = context.getBean(LockManager::class.java)
+            runBlocking {
+                repeat(2) { locks.acquire(request).use { assertThat(locks.withLock(request) { "inner" }).isEqualTo("inner") } }
+            }
+            locks.acquire(request).use {
+                runBlocking { locks.acquire(request).use { assertThat(locks.acquire(request).use(Lease::isHeld)).isTrue() } }
+            }
+        }
+    }
+
+    @Test
+    fun coroutineThatEntersInAnotherWayIsReported(output: CapturedOutput) {
+        assertThat(overlap { locks -> Optional.of(request).map(locks::acquire).get() }).isEqualTo(8)
         assertThat(output.all).containsOnlyOnce("Lock 'import' may not have excluded").contains("SuspendedLeaseTests.kt")
     }
 

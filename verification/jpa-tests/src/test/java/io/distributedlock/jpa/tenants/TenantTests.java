@@ -1,12 +1,15 @@
 package io.distributedlock.jpa.tenants;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.distributedlock.LockManager;
 import io.distributedlock.LockRequest;
+import io.distributedlock.annotation.DistributedLock;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.Id;
+import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.hibernate.Session;
 import org.hibernate.annotations.Filter;
@@ -95,7 +98,7 @@ class TenantTests {
     }
 
     private static ConfigurableApplicationContext start(String database, String... properties) {
-        return new SpringApplicationBuilder(Application.class)
+        return new SpringApplicationBuilder(Application.class, Transfers.class)
                 .web(WebApplicationType.NONE)
                 .properties(
                         "lock.backend=memory",
@@ -121,6 +124,29 @@ class TenantTests {
                     .containsExactly(2, 50);
             assertThat(other.queryForList("select total from note", Integer.class))
                     .containsExactly(2);
+        }
+    }
+
+    static class Transfers {
+
+        @DistributedLock("transfer")
+        public CompletableFuture<String> tenant() {
+            return CompletableFuture.completedFuture(TENANT.get());
+        }
+    }
+
+    @Test
+    void futureDoesNotStartAsAnotherTenant() {
+        try (ConfigurableApplicationContext context = start("future")) {
+            Transfers transfers = context.getBean(Transfers.class);
+            assertThat(transfers.tenant().join()).isEqualTo("PUBLIC");
+
+            TENANT.set("A");
+            try {
+                assertThatThrownBy(() -> transfers.tenant().join()).hasMessageContaining("the tenant resolver of");
+            } finally {
+                TENANT.remove();
+            }
         }
     }
 

@@ -1,0 +1,148 @@
+package io.distributedlock.internal.aop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.distributedlock.Locking;
+import io.distributedlock.annotation.DistributedLock;
+import io.micrometer.context.ContextRegistry;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration;
+import org.springframework.context.ApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+import reactor.core.publisher.Mono;
+
+/** A locked future or stream starts on another thread, where a routing data source may choose another database. */
+@Isolated("registers a ThreadLocalAccessor")
+class TenantCheckTests {
+
+    private static final ThreadLocal<String> TENANT = new ThreadLocal<>();
+
+    static class Orders {
+
+        @Autowired
+        JdbcTemplate jdbc;
+
+        @DistributedLock("order")
+        public CompletableFuture<String> future() {
+            return CompletableFuture.completedFuture(database());
+        }
+
+        @DistributedLock("order")
+        public Mono<String> mono() {
+            return Mono.just(database());
+        }
+
+        private String database() {
+            return jdbc.queryForObject("select database()", String.class);
+        }
+    }
+
+    private static void withRouter(Supplier<Object> key, BiConsumer<Orders, ApplicationContext> test) {
+        AbstractRoutingDataSource router = new AbstractRoutingDataSource() {
+            @Override
+            protected Object determineCurrentLookupKey() {
+                return key.get();
+            }
+        };
+        DataSource main = new DriverManagerDataSource("jdbc:h2:mem:MAIN");
+        router.setDefaultTargetDataSource(main);
+        router.setTargetDataSources(Map.of("main", main, "north", new DriverManagerDataSource("jdbc:h2:mem:NORTH")));
+        router.afterPropertiesSet();
+        Locking.application(Orders.class)
+                .withBean("tenants", DataSource.class, () -> new LazyConnectionDataSourceProxy(router))
+                .withConfiguration(AutoConfigurations.of(
+                        JdbcTemplateAutoConfiguration.class, DataSourceTransactionManagerAutoConfiguration.class))
+                .withPropertyValues("lock.wait-time=30s")
+                .run(context -> test.accept(context.getBean(Orders.class), context));
+    }
+
+    @AfterEach
+    void forgetTheTenant() {
+        TENANT.remove();
+        ContextRegistry.getInstance().removeThreadLocalAccessor("tenant");
+    }
+
+    @Test
+    void callThatWouldLoseItsTenantFailsAndFreesItsLock() {
+        withRouter(TENANT::get, (orders, _) -> {
+            TENANT.set("north");
+
+            assertThatThrownBy(() -> orders.future().join())
+                    .hasMessageContainingAll("future() was not run", "'tenants'", "Register a ThreadLocalAccessor");
+            assertThatThrownBy(() -> orders.mono().block()).hasMessageContaining("mono() was not run");
+
+            TENANT.remove();
+            assertThat(orders.future().join()).isEqualTo("MAIN");
+        });
+    }
+
+    @Test
+    void tenantWithAnAccessorOrWithTheDefaultDatabaseRuns() {
+        withRouter(TENANT::get, (orders, _) -> {
+            TENANT.set("main");
+            assertThat(orders.future().join()).isEqualTo("MAIN");
+
+            ContextRegistry.getInstance().registerThreadLocalAccessor("tenant", TENANT);
+            TENANT.set("north");
+            assertThat(orders.future().join()).isEqualTo("NORTH");
+            assertThat(orders.mono().block()).isEqualTo("NORTH");
+        });
+    }
+
+    @Test
+    void routerThatFollowsTheTransactionRuns() {
+        Supplier<Object> byTransaction = () -> TransactionSynchronizationManager.isCurrentTransactionReadOnly()
+                        || TransactionSynchronizationManager.isActualTransactionActive()
+                ? "north"
+                : "main";
+        withRouter(byTransaction, (orders, context) -> {
+            TransactionTemplate reading = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
+            reading.setReadOnly(true);
+
+            reading.executeWithoutResult(_ -> {
+                assertThat(orders.future().join()).isEqualTo("MAIN");
+                assertThat(byTransaction.get()).isEqualTo("north");
+            });
+        });
+    }
+
+    @Test
+    void routersOfReplicasRunAndAreNotAskedAgain() {
+        Random random = new Random(1);
+        withRouter(
+                () -> random.nextBoolean() ? "north" : "main",
+                (orders, _) -> assertThat(IntStream.range(0, 50)
+                                .mapToObj(_ -> orders.future().join()))
+                        .contains("MAIN", "NORTH"));
+
+        AtomicInteger turn = new AtomicInteger();
+        withRouter(() -> turn.incrementAndGet() % 2 == 0 ? "north" : "main", (orders, _) -> {
+            orders.future().join();
+            turn.set(0);
+
+            assertThat(List.of(orders.future().join(), orders.mono().block())).containsExactly("MAIN", "NORTH");
+            assertThat(turn).hasValue(2);
+        });
+    }
+}
