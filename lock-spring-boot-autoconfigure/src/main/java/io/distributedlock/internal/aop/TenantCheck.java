@@ -16,13 +16,18 @@ import org.springframework.util.ClassUtils;
 /** Refuses to start a future or stream on a thread that would use the data of another tenant than its caller's. */
 public final class TenantCheck implements BeanPostProcessor {
 
-    private static final boolean HAS_JDBC =
-            ClassUtils.isPresent("org.springframework.jdbc.core.JdbcTemplate", TenantCheck.class.getClassLoader());
+    private static final boolean HAS_JDBC = isPresent("org.springframework.jdbc.core.JdbcTemplate");
+    private static final boolean HAS_HIBERNATE =
+            isPresent("org.hibernate.Session") && isPresent("org.springframework.orm.jpa.EntityManagerHolder");
 
     /** How often a bean must give the same wrong answer. One that picks a replica at random is unlikely to. */
     private static final int ATTEMPTS = 200;
 
     private final List<Chooser> choosers = new CopyOnWriteArrayList<>();
+
+    private static boolean isPresent(String type) {
+        return ClassUtils.isPresent(type, TenantCheck.class.getClassLoader());
+    }
 
     /** Sees each bean before it gets a proxy, and creates none. */
     @Override
@@ -30,7 +35,7 @@ public final class TenantCheck implements BeanPostProcessor {
         Object router = HAS_JDBC ? RoutingDataSources.behind(bean) : null;
         if (router != null) {
             add(router, "the DataSource '" + name + "'", RoutingDataSources::currentKey);
-        } else if (TenantResolver.mayBeIn(bean)) {
+        } else if (HAS_HIBERNATE && TenantResolver.mayBeIn(bean)) {
             add(bean, "the tenant resolver of '" + name + "'", TenantResolver::currentTenant);
         }
         return bean;

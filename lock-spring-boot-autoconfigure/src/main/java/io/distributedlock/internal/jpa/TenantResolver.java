@@ -10,7 +10,7 @@ public final class TenantResolver {
     private TenantResolver() {}
 
     public static boolean mayBeIn(Object bean) {
-        return FreshReads.HAS_HIBERNATE && bean instanceof AbstractEntityManagerFactoryBean;
+        return bean instanceof AbstractEntityManagerFactoryBean;
     }
 
     /** @param bean one for which {@link #mayBeIn} is true */
