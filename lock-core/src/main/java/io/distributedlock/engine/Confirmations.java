@@ -4,7 +4,9 @@ import io.distributedlock.internal.Blocking;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -41,10 +43,10 @@ final class Confirmations {
         if (silent != null && now.nanosSince(silent) < PAUSE.toNanos()) {
             return;
         }
-        List<ActiveLease> due = new ArrayList<>();
+        Set<ActiveLease> due = new LinkedHashSet<>();
         for (ActiveLease lease : leases) {
             // A semaphore guards no data.
-            if (lease.request().asked().permits() == 0 && lease.startConfirmation(now, TRUSTED)) {
+            if (lease.request().asked().permits() == 0 && lease.needsConfirmation(now, TRUSTED)) {
                 due.add(lease);
             }
         }
@@ -52,8 +54,13 @@ final class Confirmations {
         if (due.isEmpty() || (silent != null && !silentAt.compareAndSet(silent, now))) {
             return;
         }
-        CompletableFuture<Boolean> replied = renew.apply(due);
+        CompletableFuture<Boolean> replied = renew.apply(new ArrayList<>(due));
         Blocking.awaitUninterruptibly(replied, clock.environment().beforeBlockingOn(replied, TIMEOUT));
-        silentAt.set(replied.getNow(false) ? null : clock.now());
+        if (replied.getNow(false)) {
+            due.forEach(lease -> lease.confirmed(now)); // not earlier: other threads may commit under these leases
+            silentAt.set(null);
+        } else {
+            silentAt.set(clock.now());
+        }
     }
 }

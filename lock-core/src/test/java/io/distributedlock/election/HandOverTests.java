@@ -237,6 +237,21 @@ class HandOverTests {
     }
 
     @Test
+    void listenerThatStopsTheApplicationLeavesTheLockFree() {
+        CountDownLatch bothCompete = new CountDownLatch(1);
+        old.onGranted = () -> {
+            bothCompete.await();
+            old.election.close();
+            old.locks.stop();
+        };
+        startBoth();
+
+        bothCompete.countDown();
+
+        until(() -> events.contains("next starts"));
+    }
+
+    @Test
     void hungListenerKeepsTheLockForAMinute() {
         ManualTime time = new ManualTime();
         old.onRevoked = mayReturn::await;

@@ -9,6 +9,7 @@ import io.distributedlock.LockRequest;
 import io.distributedlock.ReleaseOutcome;
 import io.distributedlock.engine.SwitchableBackend.Line;
 import io.distributedlock.internal.lease.EngineWiring.Deferrable;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -84,6 +85,25 @@ class ConfirmationTests extends EngineFixture {
             store.forceRelease(order.name());
             confirm(lease);
             assertThat(lease.isHeld()).isFalse();
+        }
+    }
+
+    @Test
+    void commitDoesNotRelyOnAConfirmationThatIsUnanswered() {
+        try (Lease lease = engine.acquire(order)) {
+            time.pass(ofMillis(101));
+            store.forceRelease(order.name());
+            List<Boolean> heldAtSecondCommit = new ArrayList<>();
+            backend.renewing = first -> {
+                backend.renewing = second -> second;
+                confirm(lease);
+                heldAtSecondCommit.add(lease.isHeld());
+                return first;
+            };
+
+            confirm(lease);
+
+            assertThat(heldAtSecondCommit).containsExactly(false);
         }
     }
 
