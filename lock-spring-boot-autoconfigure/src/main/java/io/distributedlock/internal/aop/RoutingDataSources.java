@@ -13,11 +13,11 @@ import org.springframework.util.ReflectionUtils;
 /** Asks Spring's routing {@code DataSource} for its choice, without taking a connection. */
 final class RoutingDataSources {
 
-    private static final Method CURRENT_KEY = Objects.requireNonNull(
-            ReflectionUtils.findMethod(AbstractRoutingDataSource.class, "determineCurrentLookupKey"));
+    private static final Method CURRENT_TARGET = Objects.requireNonNull(
+            ReflectionUtils.findMethod(AbstractRoutingDataSource.class, "determineTargetDataSource"));
 
     static {
-        ReflectionUtils.makeAccessible(CURRENT_KEY);
+        ReflectionUtils.makeAccessible(CURRENT_TARGET);
     }
 
     private RoutingDataSources() {}
@@ -38,13 +38,10 @@ final class RoutingDataSources {
         };
     }
 
-    /** Empty for the default database, even if it also has a key. */
-    @SuppressWarnings("ReferenceEquality")
-    static Optional<Object> currentKey(Object bean) {
-        AbstractRoutingDataSource router = (AbstractRoutingDataSource) bean;
-        DataSource byDefault = router.getResolvedDefaultDataSource();
-        return Optional.ofNullable(ReflectionUtils.invokeMethod(CURRENT_KEY, router))
-                .filter(key ->
-                        byDefault == null || router.getResolvedDataSources().get(key) != byDefault);
+    /** Returns the database that a router would choose, through any further routers. */
+    static Optional<Object> currentTarget(Object router) {
+        Object target = ReflectionUtils.invokeMethod(CURRENT_TARGET, router);
+        Object next = behind(target);
+        return next == null ? Optional.ofNullable(target) : currentTarget(next);
     }
 }

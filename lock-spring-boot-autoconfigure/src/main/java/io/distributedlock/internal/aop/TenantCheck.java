@@ -1,12 +1,14 @@
 package io.distributedlock.internal.aop;
 
+import io.distributedlock.internal.Blocking;
 import io.distributedlock.internal.jpa.TenantResolver;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -34,7 +36,7 @@ public final class TenantCheck implements BeanPostProcessor {
     public Object postProcessBeforeInitialization(Object bean, String name) {
         Object router = HAS_JDBC ? RoutingDataSources.behind(bean) : null;
         if (router != null) {
-            add(router, "the DataSource '" + name + "'", RoutingDataSources::currentKey);
+            add(router, "the DataSource '" + name + "'", RoutingDataSources::currentTarget);
         } else if (HAS_HIBERNATE && TenantResolver.mayBeIn(bean)) {
             add(bean, "the tenant resolver of '" + name + "'", TenantResolver::currentTenant);
         }
@@ -70,11 +72,14 @@ public final class TenantCheck implements BeanPostProcessor {
     private static void outsideTransaction(Runnable task) {
         boolean isActive = TransactionSynchronizationManager.isActualTransactionActive();
         boolean isReadOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+        Integer isolation = TransactionSynchronizationManager.getCurrentTransactionIsolationLevel();
+        TransactionSynchronizationManager.setCurrentTransactionIsolationLevel(null);
         TransactionSynchronizationManager.setActualTransactionActive(false);
         TransactionSynchronizationManager.setCurrentTransactionReadOnly(false);
         try {
             task.run();
         } finally {
+            TransactionSynchronizationManager.setCurrentTransactionIsolationLevel(isolation);
             TransactionSynchronizationManager.setActualTransactionActive(isActive);
             TransactionSynchronizationManager.setCurrentTransactionReadOnly(isReadOnly);
         }
@@ -110,15 +115,22 @@ public final class TenantCheck implements BeanPostProcessor {
         }
 
         boolean repeats(Object answer) {
-            if (!answer.equals(ask())) {
+            Object next = ask();
+            if (next != null && !next.equals(answer)) {
                 varies = true;
             }
-            return !varies;
+            return answer.equals(next);
+        }
+
+        /** A caller without a tenant has none to lose. A stream may get one from its subscriber's context. */
+        private boolean isAnswerWithoutTenant(Object answer) {
+            Executor fresh = Thread.ofVirtual().inheritInheritableThreadLocals(false)::start;
+            return Blocking.join(CompletableFuture.supplyAsync(() -> answer.equals(ask()), fresh));
         }
 
         void require(Object callers, Object method) {
             Object own = ask();
-            if (own == null || Objects.equals(own, callers)) {
+            if (own == null || own.equals(callers) || isAnswerWithoutTenant(callers)) {
                 return;
             }
             for (int i = 0; i < ATTEMPTS; i++) {

@@ -19,6 +19,7 @@ import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LabelTarget;
 import java.lang.classfile.instruction.LineNumber;
+import java.lang.classfile.instruction.NewObjectInstruction;
 import java.lang.classfile.instruction.TypeCheckInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.DirectMethodHandleDesc;
@@ -43,6 +44,10 @@ import java.util.Set;
 record CallOnThis(DirectMethodHandleDesc target, Set<Integer> operands, int line) {
 
     private static final ClassDesc THIS = ClassDesc.of("$this");
+
+    /** The name of a constructor in the copy, whose static method could not call the one of its superclass. */
+    private static final String CONSTRUCTOR = "$new";
+
     private static final ClassDesc LAMBDAS = ClassDesc.of(LambdaMetafactory.class.getName());
 
     /** Loads no class: where two types meet, the result is {@code Object}. */
@@ -129,6 +134,10 @@ record CallOnThis(DirectMethodHandleDesc target, Set<Integer> operands, int line
                 && cast.opcode() == Opcode.CHECKCAST
                 && !cast.type().asSymbol().isArray()) {
             code.nop();
+        } else if (element instanceof NewObjectInstruction) {
+            code.aconst_null().checkcast(CD_Object); // null would merge with the bean's type
+        } else if (element instanceof InvokeInstruction call && call.name().equalsString("<init>")) {
+            code.invokevirtual(call.owner().asSymbol(), CONSTRUCTOR, call.typeSymbol());
         } else if (element instanceof FieldInstruction field
                 && field.opcode() == Opcode.GETFIELD
                 && field.name().equalsString("this$0")
@@ -140,7 +149,7 @@ record CallOnThis(DirectMethodHandleDesc target, Set<Integer> operands, int line
     }
 
     private static DirectMethodHandleDesc targetOf(InvokeInstruction call) {
-        if (call.name().equalsString("<init>")) {
+        if (call.name().equalsString(CONSTRUCTOR)) {
             return MethodHandleDesc.ofConstructor(
                     call.owner().asSymbol(), call.typeSymbol().parameterArray());
         }

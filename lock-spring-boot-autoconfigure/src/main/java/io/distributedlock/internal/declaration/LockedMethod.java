@@ -33,7 +33,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 public final class LockedMethod {
 
     /** Matches a lock name with a variable inside an expression. */
-    private static final Pattern USES_ARGUMENT = Pattern.compile("#\\{.*(#[^{]|\\bargs\\b)");
+    private static final Pattern USES_ARGUMENT = Pattern.compile("#\\{[^}]*(#(?!root\\b)\\w|\\bargs\\b)");
 
     private final Method method;
     private final DistributedLock common;

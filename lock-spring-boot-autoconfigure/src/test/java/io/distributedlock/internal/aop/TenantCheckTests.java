@@ -28,9 +28,12 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
+import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
+import reactor.util.context.Context;
 
 /** A locked future or stream starts on another thread, where a routing data source may choose another database. */
 @Isolated("registers a ThreadLocalAccessor")
@@ -100,8 +103,10 @@ class TenantCheckTests {
     @Test
     void tenantWithAnAccessorOrWithTheDefaultDatabaseRuns() {
         withRouter(TENANT::get, (orders, _) -> {
-            TENANT.set("main");
-            assertThat(orders.future().join()).isEqualTo("MAIN");
+            for (String ofTheDefault : List.of("main", "unmapped")) {
+                TENANT.set(ofTheDefault);
+                assertThat(orders.future().join()).isEqualTo("MAIN");
+            }
 
             ContextRegistry.getInstance().registerThreadLocalAccessor("tenant", TENANT);
             TENANT.set("north");
@@ -111,14 +116,32 @@ class TenantCheckTests {
     }
 
     @Test
+    void streamMayGetItsTenantFromItsSubscriber() {
+        ContextRegistry.getInstance().registerThreadLocalAccessor("tenant", TENANT);
+        Hooks.enableAutomaticContextPropagation();
+        try {
+            withRouter(
+                    TENANT::get,
+                    (orders, _) -> assertThat(orders.mono()
+                                    .contextWrite(Context.of("tenant", "north"))
+                                    .block())
+                            .isEqualTo("NORTH"));
+        } finally {
+            Hooks.disableAutomaticContextPropagation();
+        }
+    }
+
+    @Test
     void routerThatFollowsTheTransactionRuns() {
         Supplier<Object> byTransaction = () -> TransactionSynchronizationManager.isCurrentTransactionReadOnly()
                         || TransactionSynchronizationManager.isActualTransactionActive()
+                        || TransactionSynchronizationManager.getCurrentTransactionIsolationLevel() != null
                 ? "north"
                 : "main";
         withRouter(byTransaction, (orders, context) -> {
             TransactionTemplate reading = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
             reading.setReadOnly(true);
+            reading.setIsolationLevel(TransactionDefinition.ISOLATION_SERIALIZABLE);
 
             reading.executeWithoutResult(_ -> {
                 assertThat(orders.future().join()).isEqualTo("MAIN");

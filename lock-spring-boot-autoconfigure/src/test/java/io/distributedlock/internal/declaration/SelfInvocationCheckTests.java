@@ -89,8 +89,21 @@ class SelfInvocationCheckTests {
         }
     }
 
+    static class RegistersEarly implements Runnable {
+
+        private final Thread worker = new Thread(this, new StringBuilder("worker").toString());
+
+        @Override
+        @DistributedLock("task")
+        public void run() {}
+
+        public void start() {
+            worker.start();
+        }
+    }
+
     @ParameterizedTest
-    @ValueSource(classes = {Expiries.class, OwnThread.class})
+    @ValueSource(classes = {Expiries.class, OwnThread.class, RegistersEarly.class})
     void beanThatRegistersItselfAsALockedCallbackIsRefused(Class<?> bean) {
         application(bean)
                 .run(context -> assertThat(StartupFailure.descriptionOf(context))

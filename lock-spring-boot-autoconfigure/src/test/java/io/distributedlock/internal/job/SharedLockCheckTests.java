@@ -98,7 +98,7 @@ class SharedLockCheckTests extends SpringJobFixture {
         @ScheduledLock(name = "invoice:#{#tenant}", minHoldTime = "6h")
         public void bill(String tenant) {}
 
-        @ScheduledLock("report:#{@environment.getProperty('region', 'eu')}")
+        @ScheduledLock("report:#{@environment.getProperty('region', 'eu')}:#{#root.method.name}#1")
         public void report(Object contextOfAnotherScheduler) {}
     }
 
