@@ -91,7 +91,7 @@ class SelfInvocationCheckTests {
 
     static class RegistersEarly implements Runnable {
 
-        private final Thread worker = new Thread(this, new StringBuilder("worker").toString());
+        private final Thread worker = new Thread(new ThreadGroup("workers"), this);
 
         @Override
         @DistributedLock("task")
