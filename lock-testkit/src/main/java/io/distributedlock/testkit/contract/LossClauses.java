@@ -52,9 +52,11 @@ abstract class LossClauses extends ManagerClauses {
     @Test
     @DisplayName("is detected when a commit asks for it, and a held one is not taken for lost")
     void isNoticedBeforeACommit() throws Exception {
+        try (Lease held = two.acquire(both.request())) {
+            confirm(held);
+            assertThat(held.isHeld()).isTrue();
+        }
         Lease lease = one.acquire(both.request());
-        confirm(lease);
-        assertThat(lease.isHeld()).isTrue();
         both.fixture.expire(name);
 
         confirm(lease);
