@@ -14,8 +14,7 @@ record OutageLimit(int limit, Outages outages, LocalQueues queues, LockException
     boolean refuses(Waiter waiter) {
         LockBackendException refusal = refusalOf(waiter);
         if (refusal != null) {
-            waiter.settle();
-            waiter.fail(refusal);
+            waiter.refuse(refusal);
         }
         return refusal != null;
     }

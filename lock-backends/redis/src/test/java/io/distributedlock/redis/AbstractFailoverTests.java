@@ -12,23 +12,26 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests whose backends connect to an address that can move from one server to the next. */
 abstract class AbstractFailoverTests extends AbstractRedisTests {
 
+    @RegisterExtension
+    static final ServerOfClass NEXT_SERVERS =
+            new ServerOfClass((test, own) -> ((AbstractFailoverTests) test).nextServer = own);
+
     /** The pauses that the backends have reported; zero for a closed connection. */
     final List<Duration> reported = new CopyOnWriteArrayList<>();
 
+    private RedisServerExtension nextServer;
     TcpProxy address;
     Redis next;
-
-    /** Each class has its own, because classes run concurrently. */
-    abstract RedisServerExtension nextServer();
 
     @BeforeEach
     void openAddress() throws IOException {
         address = closedAfterTheTest(new TcpProxy(redis.uri.getPort()));
-        next = closedAfterTheTest(redis.at(nextServer().uri()));
+        next = closedAfterTheTest(redis.at(nextServer.uri()));
         closedAfterTheTest(() -> next.commands().replicaofNoOne());
     }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 public abstract class AbstractRedisTests extends ClosingTests {
 
     @RegisterExtension
-    static final ServerOfClass SERVERS = new ServerOfClass();
+    static final ServerOfClass SERVERS = new ServerOfClass((test, own) -> ((AbstractRedisTests) test).server = own);
 
     protected RedisServerExtension server;
     protected Redis redis;

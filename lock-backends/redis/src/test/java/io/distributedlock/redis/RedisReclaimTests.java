@@ -14,7 +14,6 @@ import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
 import io.distributedlock.spi.Renewal;
 import io.distributedlock.spi.support.LockTrial;
-import io.distributedlock.testserver.RedisServerExtension;
 import io.lettuce.core.KillArgs;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.SetArgs;
@@ -25,19 +24,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Holders keep their locks when Redis loses them in a restart or failover, and are told of any other loss. */
 @Tag("faults")
 class RedisReclaimTests extends AbstractFailoverTests {
-
-    @RegisterExtension
-    static final RedisServerExtension NEXT = RedisServerExtension.own();
-
-    @Override
-    RedisServerExtension nextServer() {
-        return NEXT;
-    }
 
     private LockEngine engine(RedisLockBackend backend) {
         return closedAfterTheTest(

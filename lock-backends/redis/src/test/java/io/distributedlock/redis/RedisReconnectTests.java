@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.spi.LockGrant;
 import io.distributedlock.spi.Renewal;
-import io.distributedlock.testserver.RedisServerExtension;
 import io.lettuce.core.RedisURI;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -16,22 +15,13 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An instance pauses when its server has changed, even if it is idle, and only then. */
 @Tag("faults")
 class RedisReconnectTests extends AbstractFailoverTests {
 
-    @RegisterExtension
-    static final RedisServerExtension NEXT = RedisServerExtension.own();
-
     private static final Duration PAUSE = Duration.ofSeconds(3);
     private static final Duration PAUSE_AFTER_SILENCE = Duration.ofSeconds(8);
-
-    @Override
-    RedisServerExtension nextServer() {
-        return NEXT;
-    }
 
     private static RedisLockBackend used(RedisLockBackend backend) {
         backend.release(held(backend::acquire, claim("used", LONG, ZERO)).claim(), ZERO)

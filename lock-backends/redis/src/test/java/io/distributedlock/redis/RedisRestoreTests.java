@@ -8,28 +8,18 @@ import static org.awaitility.Awaitility.await;
 import io.distributedlock.LockInfo;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
-import io.distributedlock.testserver.RedisServerExtension;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Job records and the rest of a {@code minHoldTime} are written back to a server that has lost them. */
 @Tag("faults")
 class RedisRestoreTests extends AbstractFailoverTests {
-
-    @RegisterExtension
-    static final RedisServerExtension NEXT = RedisServerExtension.own();
-
-    @Override
-    RedisServerExtension nextServer() {
-        return NEXT;
-    }
 
     private static long keep(RedisLockBackend backend, LockClaim claim, Duration time) {
         long token = held(backend::acquire, claim).token();

@@ -3,6 +3,7 @@ package io.distributedlock.redis;
 import io.distributedlock.testserver.RedisServerExtension;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -15,6 +16,12 @@ final class ServerOfClass implements BeforeAllCallback, BeforeEachCallback, Afte
     interface Embedded {}
 
     private final Map<Class<?>, RedisServerExtension> servers = new ConcurrentHashMap<>();
+    private final BiConsumer<Object, RedisServerExtension> inject;
+
+    /** @param inject gets each test instance, and the server of its class */
+    ServerOfClass(BiConsumer<Object, RedisServerExtension> inject) {
+        this.inject = inject;
+    }
 
     @Override
     public void beforeAll(ExtensionContext context) throws Exception {
@@ -27,7 +34,7 @@ final class ServerOfClass implements BeforeAllCallback, BeforeEachCallback, Afte
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        ((AbstractRedisTests) context.getRequiredTestInstance()).server = servers.get(context.getRequiredTestClass());
+        inject.accept(context.getRequiredTestInstance(), servers.get(context.getRequiredTestClass()));
     }
 
     @Override

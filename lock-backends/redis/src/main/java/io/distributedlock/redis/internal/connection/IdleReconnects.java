@@ -39,20 +39,15 @@ final class IdleReconnects {
     }
 
     private void attemptIn(long nanos, long ends) {
-        timing.alarms()
-                .set(
-                        nanos,
-                        () -> attempt.get().whenComplete((reached, failure) -> {
-                            if (failure != null
-                                    && !closed
-                                    && ends - timing.nanoTime() > 0
-                                    && isStillNeeded.getAsBoolean()) {
-                                attemptIn(
-                                        timing.random().nextLong(MIN_INTERVAL.toNanos(), MAX_INTERVAL.toNanos()), ends);
-                            } else {
-                                isRunning.set(false);
-                            }
-                        }));
+        timing.alarms().set(nanos, () -> attempt.get().whenComplete((_, failure) -> attempted(failure == null, ends)));
+    }
+
+    private void attempted(boolean hasSucceeded, long ends) {
+        if (hasSucceeded || closed || ends - timing.nanoTime() <= 0 || !isStillNeeded.getAsBoolean()) {
+            isRunning.set(false);
+        } else {
+            attemptIn(timing.random().nextLong(MIN_INTERVAL.toNanos(), MAX_INTERVAL.toNanos()), ends);
+        }
     }
 
     void close() {
