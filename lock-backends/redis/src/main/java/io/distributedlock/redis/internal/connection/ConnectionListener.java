@@ -15,4 +15,7 @@ public interface ConnectionListener {
      * @param isSilent whether the server did not reply, as opposed to refusing the connection
      */
     default void unreachable(boolean isSilent) {}
+
+    /** An attempt that began before the current connection was opened gets no reply. */
+    default void overtookSilence() {}
 }
