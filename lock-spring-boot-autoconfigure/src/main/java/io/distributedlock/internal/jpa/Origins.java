@@ -1,6 +1,5 @@
 package io.distributedlock.internal.jpa;
 
-import java.io.Serializable;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Predicate;
+import org.hibernate.SessionEventListener;
 import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.SessionImplementor;
@@ -19,15 +19,17 @@ import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the values of a session come from, because only a copy of a table's row may be updated from that row. It is a
- * property of its session. It keeps few entities alive after the session has been cleared.
+ * Where the values of a session come from, because only a copy of a table's row may be updated from that row. Its
+ * session keeps it, as a listener. It keeps few entities alive after the session has been cleared.
  */
-@SuppressWarnings({"serial", "UndefinedEquals"}) // only Serializable properties are accepted; arrays count by identity
-final class Origins implements Serializable {
+@SuppressWarnings({"serial", "UndefinedEquals"}) // a session's listeners are transient; arrays count by identity
+final class Origins implements SessionEventListener {
 
-    private static final String KEY = Origins.class.getName();
+    /** No property of the session, since Hibernate 7 copies all of those whenever they are read. */
+    private static final Map<SessionImplementor, WeakReference<Origins>> OF_SESSION =
+            Collections.synchronizedMap(new WeakHashMap<>());
 
-    /** Saves the lookup for each row, since Hibernate 7 copies a session's properties whenever they are read. */
+    /** Saves that lookup for each row. */
     private static final ThreadLocal<WeakReference<Origins>> LATEST = new ThreadLocal<>();
 
     /** The last known write of a row. */
@@ -45,32 +47,35 @@ final class Origins implements Serializable {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record FirstState(EntityPersister type, Object id, Object[] state) {}
 
-    final transient Places places;
-    final transient WholeCollections collections;
-    private final transient SessionImplementor session;
+    final Places places;
+    final WholeCollections collections;
+    private final SessionImplementor session;
 
     /** The keys are loaded states, which Hibernate replaces at each write and refresh. */
-    private final transient Map<Object[], Write> writes = new WeakHashMap<>();
+    private final Map<Object[], Write> writes = new WeakHashMap<>();
 
-    private final transient Set<EntityEntry> computed = Collections.newSetFromMap(new WeakHashMap<>());
+    private final Set<EntityEntry> computed = Collections.newSetFromMap(new WeakHashMap<>());
 
     /** The loaded states of the entities that this session has inserted, also after an update. */
-    private final transient Set<Object[]> created = Collections.newSetFromMap(new WeakHashMap<>());
+    private final Set<Object[]> created = Collections.newSetFromMap(new WeakHashMap<>());
 
     /** The first states that were loaded. Hibernate keeps none for a read-only entity. */
-    private final transient List<FirstState> firstStates = new ArrayList<>();
+    private final List<FirstState> firstStates = new ArrayList<>();
 
     // A statement uses one event of each kind for all its rows, and so is looked up once.
-    private transient @Nullable PreLoadEvent loadingEvent;
-    private transient @Nullable RunningQuery loading;
-    private transient int rows;
-    private transient WeakReference<@Nullable PostLoadEvent> loadedEvent = new WeakReference<>(null);
-    private transient Predicate<EntityPersister> copiesRows = _ -> true;
+    private @Nullable PreLoadEvent loadingEvent;
+    private @Nullable RunningQuery loading;
+    private int rows;
+    private WeakReference<@Nullable PostLoadEvent> loadedEvent = new WeakReference<>(null);
+    private Predicate<EntityPersister> copiesRows = _ -> true;
 
     private Origins(SessionImplementor session, boolean isOfThread) {
         this.session = session;
         this.places = new Places(session, isOfThread);
         this.collections = new WholeCollections(session);
+        if (session.isOpen()) { // with JTA, the flush follows the close
+            session.addEventListeners(this, places);
+        }
     }
 
     static Origins of(SessionImplementor session) {
@@ -84,16 +89,14 @@ final class Origins implements Serializable {
         if (origins != null && origins.session == session) {
             return origins;
         }
-        // A deserialized one has no session.
-        if (session.getProperties().get(KEY) instanceof Origins known && known.session == session) {
-            origins = known;
-        } else {
+        latest = OF_SESSION.get(session);
+        origins = latest == null ? null : latest.get();
+        if (origins == null) {
             origins = new Origins(session, isOfThread);
-            if (!session.isClosed()) { // with JTA, the flush follows the close
-                session.setProperty(KEY, origins);
-            }
+            latest = new WeakReference<>(origins);
+            OF_SESSION.put(session, latest);
         }
-        LATEST.set(new WeakReference<>(origins));
+        LATEST.set(latest);
         return origins;
     }
 

@@ -39,9 +39,6 @@ final class Places implements SessionEventListener, Synchronization {
         isFollowed = !session.isTransactionInProgress()
                 && (isOfThread || ThreadSessions.all().contains(session));
         hasUnseenPlace = !isFollowed && !session.isTransactionInProgress();
-        if (session.isOpen()) {
-            session.addEventListeners(this);
-        }
         jdbcPrepareStatementEnd(); // its first query may be running
     }
 
