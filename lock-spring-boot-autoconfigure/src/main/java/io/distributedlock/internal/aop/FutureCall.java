@@ -38,7 +38,7 @@ final class FutureCall {
     FutureCall(GuardedInvocation invocation, CallThreads threads) {
         this.invocation = invocation;
         this.threads = threads;
-        this.caller = threads.capture(invocation.locked());
+        this.caller = threads.capture(invocation);
     }
 
     static boolean isAnyWorking() {

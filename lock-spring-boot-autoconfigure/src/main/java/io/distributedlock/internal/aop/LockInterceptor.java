@@ -120,7 +120,7 @@ public final class LockInterceptor implements MethodInterceptor {
         return switch (invocation.locked().completion()) {
             case VALUE, AWAITED_FUTURE -> new BlockingCall(invocation).run();
             case FUTURE -> new FutureCall(invocation, threads).run();
-            case MONO, FLUX -> new ReactiveCall(invocation, threads, threads.capture(invocation.locked())).run();
+            case MONO, FLUX -> new ReactiveCall(invocation, threads, threads.capture(invocation)).run();
             case UNKNOWN -> throw new IllegalStateException("Rejected at startup: " + invocation.locked());
         };
     }

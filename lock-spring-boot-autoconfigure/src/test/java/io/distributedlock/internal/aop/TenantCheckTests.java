@@ -39,7 +39,7 @@ import reactor.util.context.Context;
 @Isolated("registers a ThreadLocalAccessor")
 class TenantCheckTests {
 
-    private static final ThreadLocal<String> TENANT = new ThreadLocal<>();
+    static final ThreadLocal<String> TENANT = new ThreadLocal<>();
 
     static class Orders {
 
@@ -62,6 +62,10 @@ class TenantCheckTests {
     }
 
     private static void withRouter(Supplier<Object> key, BiConsumer<Orders, ApplicationContext> test) {
+        withRouter(Orders.class, key, test);
+    }
+
+    static <T> void withRouter(Class<T> bean, Supplier<Object> key, BiConsumer<T, ApplicationContext> test) {
         AbstractRoutingDataSource router = new AbstractRoutingDataSource() {
             @Override
             protected Object determineCurrentLookupKey() {
@@ -72,12 +76,12 @@ class TenantCheckTests {
         router.setDefaultTargetDataSource(main);
         router.setTargetDataSources(Map.of("main", main, "north", new DriverManagerDataSource("jdbc:h2:mem:NORTH")));
         router.afterPropertiesSet();
-        Locking.application(Orders.class)
+        Locking.application(bean)
                 .withBean("tenants", DataSource.class, () -> new LazyConnectionDataSourceProxy(router))
                 .withConfiguration(AutoConfigurations.of(
                         JdbcTemplateAutoConfiguration.class, DataSourceTransactionManagerAutoConfiguration.class))
                 .withPropertyValues("lock.wait-time=30s")
-                .run(context -> test.accept(context.getBean(Orders.class), context));
+                .run(context -> test.accept(context.getBean(bean), context));
     }
 
     @AfterEach

@@ -332,4 +332,23 @@ final class CorrectSelfCalls {
             return String.valueOf(this);
         }
     }
+
+    static class InnerObjectThatOnlyAHolderUses {
+
+        private final Retry retry = new Retry();
+
+        private final class Retry {
+
+            void again(long id) {
+                pay(id - 1);
+            }
+        }
+
+        @DistributedLock("order:#{#id}")
+        public void pay(long id) {
+            if (id > 0) {
+                retry.again(id);
+            }
+        }
+    }
 }

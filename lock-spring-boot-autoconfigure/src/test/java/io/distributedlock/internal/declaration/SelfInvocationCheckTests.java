@@ -12,6 +12,7 @@ import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.lang.reflect.Modifier;
 import java.util.List;
+import java.util.TimerTask;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -65,6 +66,26 @@ class SelfInvocationCheckTests {
     @MethodSource("correct")
     void correctBeanStarts(Class<?> bean) {
         application(bean).run(context -> assertThat(context).hasNotFailed());
+    }
+
+    static class RegistersAnInnerObject {
+
+        final Thread worker = new Thread(new TimerTask() {
+            @Override
+            public void run() {
+                sweep();
+            }
+        });
+
+        @DistributedLock("sweep")
+        public void sweep() {}
+    }
+
+    @Test
+    void innerObjectThatAConstructorPassesOnIsRefused() {
+        application(RegistersAnInnerObject.class)
+                .run(context -> assertThat(StartupFailure.descriptionOf(context))
+                        .containsPattern("sweep\\(\\) cannot work: a constructor calls it on 'this' in line \\d+"));
     }
 
     static class Expiries extends KeyExpirationEventMessageListener {

@@ -284,4 +284,18 @@ final class SelfInvocations {
             new Step().task(id).run();
         }
     }
+
+    static class FromAnonymousClassInAField extends Payments {
+
+        private final Runnable task = new TimerTask() {
+            @Override
+            public void run() {
+                pay(1);
+            }
+        };
+
+        public void checkout() {
+            task.run();
+        }
+    }
 }
