@@ -34,7 +34,7 @@ class ErrorWhileWaitingTests extends EngineFixture {
 
     @Test
     void asynchronousCall() {
-        assertThatThrownBy(() -> engine.acquireAsync(order)).isSameAs(error);
+        assertThat(engine.acquireAsync(order).exceptionNow()).isSameAs(error);
         assertThatLockIsUsable();
     }
 
