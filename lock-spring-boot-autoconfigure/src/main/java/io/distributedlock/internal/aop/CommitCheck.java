@@ -3,6 +3,7 @@ package io.distributedlock.internal.aop;
 import io.distributedlock.Lease;
 import io.distributedlock.LockLostException;
 import io.distributedlock.LockManager;
+import io.distributedlock.internal.fencing.ReactiveTransactionRegistry;
 import io.distributedlock.internal.jpa.AfterFlush;
 import io.distributedlock.internal.lease.EngineWiring;
 import io.distributedlock.internal.lease.ThreadLeases;
@@ -39,14 +40,8 @@ public final class CommitCheck implements TransactionExecutionListener {
 
     private final ObjectProvider<LockManager> managers;
 
-    /** The check for each active transaction. The keys are weak, because a manager may not report every completion. */
-    private final Map<TransactionExecution, Check> checks = Collections.synchronizedMap(new WeakHashMap<>());
-
-    /** The losses that were found after Hibernate's flush. */
-    private final Map<TransactionExecution, LockLostException> lostInFlush =
-            Collections.synchronizedMap(new WeakHashMap<>());
-
-    private final CommitTracker commits = new CommitTracker();
+    /** The keys are weak, because a manager may not report every completion. */
+    private final Map<TransactionExecution, WatchedTransaction> open = Collections.synchronizedMap(new WeakHashMap<>());
 
     public CommitCheck(ObjectProvider<LockManager> managers) {
         this.managers = managers;
@@ -58,7 +53,7 @@ public final class CommitCheck implements TransactionExecutionListener {
                 && TransactionSynchronizationManager.getSynchronizations().stream()
                         .anyMatch(synchronization -> synchronization instanceof Begun begun
                                 && !begun.isSavepoint()
-                                && begun.check().concerns(lease)
+                                && begun.watched().needs(lease)
                                 && isOfRunningMethod(begun.transaction()));
     }
 
@@ -71,69 +66,70 @@ public final class CommitCheck implements TransactionExecutionListener {
     @Override
     public void beforeBegin(TransactionExecution transaction) {
         if (transaction instanceof ReactiveTransaction) {
-            begun(transaction);
+            watch(transaction);
         }
     }
 
     /** Must not throw: the transaction has begun, and would stay open. */
     @Override
     public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
-        if (failure != null || transaction instanceof ReactiveTransaction) {
-            return;
+        if (failure != null) {
+            open.remove(transaction);
+        } else if (transaction instanceof ReactiveTransaction) {
+            WatchedTransaction watched = open.get(transaction);
+            if (watched != null && !watched.held.isEmpty()) {
+                ReactiveTransactionRegistry.opened(transaction, watched.held);
+            }
+        } else {
+            afterBlockingBegin(transaction);
         }
+    }
+
+    private void afterBlockingBegin(TransactionExecution transaction) {
         // Kafka's transactions are not synchronized, and have no database connection to warn about.
         if (TransactionSynchronizationManager.isActualTransactionActive()) {
             OpenTransactions.begun(transaction);
         }
-        Check check = begun(transaction);
-        if (check != null && TransactionSynchronizationManager.isSynchronizationActive()) {
-            TransactionSynchronizationManager.registerSynchronization(new Begun(transaction, check));
+        WatchedTransaction watched = watch(transaction);
+        if (!watched.needed.isEmpty() && TransactionSynchronizationManager.isSynchronizationActive()) {
+            TransactionSynchronizationManager.registerSynchronization(new Begun(transaction, watched));
         }
-        AfterFlush.beforeJtaClosesSessions(transaction, () -> checkAgainAfterFlush(transaction, check));
+        AfterFlush.beforeJtaClosesSessions(transaction, () -> checkAgainAfterFlush(transaction, watched));
     }
 
-    private @Nullable Check begun(TransactionExecution transaction) {
+    private WatchedTransaction watch(TransactionExecution transaction) {
         LockScope scope = LockScope.innermost();
-        commits.begun(transaction, scope);
         // Saves a transaction without locks the lookup of the managers.
-        List<Lease> leases = scope == null && ThreadLeases.ofThread().isEmpty() ? List.of() : leases(scope);
-        if (leases.isEmpty()) {
-            return null;
-        }
-        Check check = new Check(leases, scope, calls(scope));
-        checks.put(transaction, check);
-        return check;
+        boolean hasNoLock = scope == null && ThreadLeases.ofThread().isEmpty();
+        WatchedTransaction watched = new WatchedTransaction(scope, hasNoLock ? List.of() : currentLeases());
+        open.put(transaction, watched);
+        return watched;
     }
 
     /** Spring's last callback in which an exception still causes a rollback. */
     @Override
     public void beforeCommit(TransactionExecution transaction) {
-        Check check = checks.get(transaction);
+        // This listener may have been added since the transaction began.
+        WatchedTransaction watched = open.computeIfAbsent(transaction, _ -> new WatchedTransaction(null, List.of()));
         try {
             boolean isBlocking = !(transaction instanceof ReactiveTransaction);
+            watched.ensureNotLost(isBlocking ? confirmedLeases(transaction, watched) : watched.needed);
+            watched.ensureFenced(transaction.getTransactionName());
             if (isBlocking) {
-                ensureLocksAreHeld(transaction, check);
-            }
-            if (check != null) {
-                check.ensureNotLost();
-                check.ensureFenced(transaction.getTransactionName());
-            }
-            if (isBlocking) {
-                checkAgainAfterFlush(transaction, check);
+                checkAgainAfterFlush(transaction, watched);
                 OpenTransactions.committing(transaction);
             }
-            commits.committing(transaction);
+            watched.committing(transaction);
         } catch (LockLostException | CancellationException refused) {
-            if (check != null && !transaction.isReadOnly()) {
-                check.warnIfAbandoned();
+            if (!transaction.isReadOnly()) {
+                watched.warnIfAbandoned();
             }
             throw refused;
         }
     }
 
-    private void checkAgainAfterFlush(TransactionExecution transaction, @Nullable Check check) {
-        if (!transaction.isNewTransaction()
-                || (check == null && ThreadLeases.ofThread().isEmpty())) {
+    private void checkAgainAfterFlush(TransactionExecution transaction, WatchedTransaction watched) {
+        if (!transaction.isNewTransaction() || hasNoLock(watched)) {
             return;
         }
         AfterFlush.run(() -> {
@@ -141,25 +137,28 @@ public final class CommitCheck implements TransactionExecutionListener {
                 return; // the session belongs to an outer transaction of another manager
             }
             try {
-                ensureLocksAreHeld(transaction, check);
-                if (check != null) {
-                    check.ensureNotLost();
-                }
+                watched.ensureNotLost(confirmedLeases(transaction, watched));
             } catch (LockLostException lost) {
-                lostInFlush.put(transaction, lost);
+                watched.lostInFlush = lost;
                 throw lost;
             }
         });
     }
 
-    /** Includes the locks that were taken inside the transaction. Code may unlock them only after it. */
-    private void ensureLocksAreHeld(TransactionExecution transaction, @Nullable Check check) {
-        boolean threadHasLeases = !ThreadLeases.ofThread().isEmpty();
-        if (check == null && !threadHasLeases) {
-            return; // saves a transaction without locks the lookup of the managers
+    private static boolean hasNoLock(WatchedTransaction watched) {
+        return watched.needed.isEmpty() && ThreadLeases.ofThread().isEmpty();
+    }
+
+    /**
+     * Returns the leases that a blocking commit needs, after asking their stores if it writes. Includes the locks that
+     * were taken inside the transaction, because code may unlock them only after it.
+     */
+    private List<Lease> confirmedLeases(TransactionExecution transaction, WatchedTransaction watched) {
+        if (hasNoLock(watched)) {
+            return List.of();
         }
-        List<Lease> needed = new ArrayList<>(check == null ? List.of() : check.leases());
-        if (threadHasLeases) {
+        List<Lease> needed = new ArrayList<>(watched.needed);
+        if (ThreadLeases.ofThread().isPresent()) {
             currentLeases().stream()
                     .filter(lease -> lease instanceof EngineWiring.Deferrable own && own.awaitsClose())
                     .forEach(needed::add);
@@ -170,30 +169,36 @@ public final class CommitCheck implements TransactionExecutionListener {
                 Leases.confirm(needed);
             }
         }
-        needed.forEach(Leases::ensureNotLost);
+        return needed;
     }
 
     @Override
     public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
-        Check check = checks.remove(transaction);
-        if (check != null && failure == null) {
-            check.committed();
-        }
-        commits.ended(transaction);
+        ended(transaction, failure == null);
     }
 
     @Override
     public void afterRollback(TransactionExecution transaction, @Nullable Throwable failure) {
-        checks.remove(transaction);
-        commits.ended(transaction);
-        LockLostException lost = lostInFlush.remove(transaction);
+        WatchedTransaction watched = ended(transaction, false);
+        LockLostException lost = watched == null ? null : watched.lostInFlush;
         if (lost != null) {
             throw lost; // instead of the exception in which Hibernate has wrapped it
         }
     }
 
-    /** Returns the calling thread's leases from all lock managers, in a new list. */
-    List<Lease> currentLeases() {
+    private @Nullable WatchedTransaction ended(TransactionExecution transaction, boolean hasCommitted) {
+        if (transaction instanceof ReactiveTransaction) {
+            ReactiveTransactionRegistry.completed(transaction);
+        }
+        WatchedTransaction watched = open.remove(transaction);
+        if (watched != null) {
+            watched.ended(hasCommitted);
+        }
+        return watched;
+    }
+
+    /** Returns the calling thread's leases from all lock managers. */
+    private List<Lease> currentLeases() {
         List<Lease> leases = new ArrayList<>();
         try {
             managers.stream(ObjectProvider.UNFILTERED).forEach(manager -> leases.addAll(manager.currentAll()));
@@ -205,78 +210,9 @@ public final class CommitCheck implements TransactionExecutionListener {
         return leases;
     }
 
-    private List<Lease> leases(@Nullable LockScope innermost) {
-        List<Lease> leases = currentLeases();
-        for (LockScope around = innermost; around != null; around = around.outer()) {
-            if (around.ignoresLoss()) {
-                leases.removeAll(around.leases().all());
-            } else {
-                leases.addAll(around.leases().all());
-            }
-        }
-        return leases;
-    }
-
-    /** A nested call has its own locks, so it does not depend on an outer call that has already ended. */
-    private static List<LockScope> calls(@Nullable LockScope innermost) {
-        List<LockScope> calls = new ArrayList<>();
-        for (LockScope around = innermost; around != null; around = around.outer()) {
-            if (calls.isEmpty() || !around.hasEndedWithLoss()) {
-                calls.add(around);
-            }
-        }
-        return calls;
-    }
-
-    /**
-     * What to check before a transaction commits.
-     *
-     * @param scope the scope in which the transaction began, if any
-     * @param calls that scope and those around it at the time, which may end before the transaction does
-     */
-    private record Check(List<Lease> leases, @Nullable LockScope scope, List<LockScope> calls) {
-
-        boolean concerns(Lease lease) {
-            return leases.stream().anyMatch(held -> Leases.haveSameGrant(held, lease));
-        }
-
-        void ensureNotLost() {
-            leases.forEach(Leases::ensureNotLost);
-            calls.forEach(LockScope::ensureNotEndedWithLoss);
-        }
-
-        void ensureFenced(String transaction) {
-            RuntimeException unfenced = scope == null ? null : scope.missingFenceBefore(transaction);
-            if (unfenced != null) {
-                throw unfenced;
-            }
-        }
-
-        /** The caller of a call that was cancelled or has ended no longer gets the exception of its commit. */
-        void warnIfAbandoned() {
-            for (LockScope around : calls) {
-                // A nested call that has outlived a cancelled one can fail only for its own reasons.
-                boolean isPartOfCall = around == scope || !around.hasEnded();
-                if (around.hasEndedWithLoss() || (around.isCancelled() && isPartOfCall)) {
-                    log.warn(
-                            "{} was cancelled or has lost its lock, so a transaction of that call is rolled back."
-                                    + " If a write must outlast a cancellation, move it to a blocking locked method"
-                                    + " of its own. To record a lost lock, write in the calling code",
-                            around.locked());
-                    return;
-                }
-            }
-        }
-
-        void committed() {
-            for (LockScope around = scope; around != null; around = around.outer()) {
-                around.committed();
-            }
-        }
-    }
-
     /** Lets code in the transaction find out which locks were held when it began. */
-    private record Begun(TransactionExecution transaction, Check check) implements TransactionSynchronization {
+    private record Begun(TransactionExecution transaction, WatchedTransaction watched)
+            implements TransactionSynchronization {
 
         /** Spring reports a savepoint like a transaction, but it has no separate commit. */
         boolean isSavepoint() {
@@ -286,7 +222,7 @@ public final class CommitCheck implements TransactionExecutionListener {
         @Override
         public void beforeCommit(boolean readOnly) {
             if (isSavepoint()) {
-                check.ensureNotLost();
+                watched.ensureNotLost(watched.needed);
             }
         }
     }

@@ -9,7 +9,6 @@ import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.TransactionExecutionListener;
 
 /**
@@ -66,12 +65,6 @@ public final class CommitCheckPostProcessor implements MergedBeanDefinitionPostP
                 && reads.get().concernHibernate()
                 && !manager.getTransactionExecutionListeners().contains(fresh)) {
             add(manager, fresh);
-        }
-        if (bean instanceof ReactiveTransactionManager
-                && manager.getTransactionExecutionListeners().stream()
-                        .noneMatch(listener ->
-                                listener instanceof OpenReactiveTransactions open && open.belongsTo(check.get()))) {
-            add(manager, new OpenReactiveTransactions(check.get()));
         }
     }
 

@@ -22,11 +22,11 @@
  *       {@code AsyncRequestAttributes}. {@code TenantCheck} asks {@code RoutingDataSources} whether one is missing.
  *   <li><b>Transactions:</b> {@code SurroundingTransaction} (with {@code ReleaseAfterCompletion}) and
  *       {@code ReactiveTransactions} (with {@code OmittedCompletion}) defer the release, {@code SpringNoteTransactions}
- *       defers notes, or rejects them if {@code OpenReactiveTransactions} reports a reactive transaction,
+ *       defers notes, or rejects them if {@code CommitCheck} reports a reactive transaction,
  *       {@code CommitCheck} rolls back after a loss, and {@code FenceInterceptor} enters the fence and checks the locks
  *       once more. {@code OpenTransactions} detects late locks, and {@code internal.jpa} reads entities again.
  *   <li><b>Work that outlives a cancellation:</b> {@code ThreadsInCall}, and the {@code CommitsInFlight} that
- *       {@code CommitTracker} reports, delay the release. {@code MethodFutures} lets a loss cancel through advice.
+ *       {@code CommitCheck} reports, delay the release. {@code MethodFutures} lets a loss cancel through advice.
  *   <li><b>Scheduled jobs:</b> {@code ScheduledCalls} and {@code ReactiveRun} pass the scheduler's calls to
  *       {@code internal.job}.
  *   <li><b>Support:</b> {@code Futures}, {@code JdbcConnections}, {@code ListenerBeans} and {@code MockedBeans}.
