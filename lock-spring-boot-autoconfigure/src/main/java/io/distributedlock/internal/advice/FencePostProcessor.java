@@ -3,7 +3,7 @@ package io.distributedlock.internal.advice;
 import io.distributedlock.fencing.Fence;
 import io.distributedlock.internal.aop.FenceInterceptor;
 import io.distributedlock.internal.aop.LockPointcut;
-import io.distributedlock.internal.aop.SurroundingTransaction;
+import io.distributedlock.internal.transaction.SurroundingTransaction;
 import io.distributedlock.internal.declaration.LockedMethod;
 import io.distributedlock.internal.declaration.LockedMethods;
 import java.util.List;

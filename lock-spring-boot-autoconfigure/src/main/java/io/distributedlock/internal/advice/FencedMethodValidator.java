@@ -2,7 +2,7 @@ package io.distributedlock.internal.advice;
 
 import io.distributedlock.internal.aop.LockInterceptor;
 import io.distributedlock.internal.aop.LockPointcut;
-import io.distributedlock.internal.aop.SurroundingTransaction;
+import io.distributedlock.internal.transaction.SurroundingTransaction;
 import io.distributedlock.internal.declaration.LockedMethod;
 import java.util.Arrays;
 import java.util.List;

@@ -1,5 +1,11 @@
 package io.distributedlock.internal.aop;
 
+import io.distributedlock.internal.transaction.Leases;
+import io.distributedlock.internal.transaction.LockScope;
+import io.distributedlock.internal.transaction.SurroundingTransaction;
+import io.distributedlock.LockRequest;
+import io.distributedlock.LockManager;
+import java.util.List;
 import io.distributedlock.LockBackendException;
 import io.distributedlock.LockNotAcquiredException;
 import io.distributedlock.internal.Blocking;
@@ -28,7 +34,7 @@ record BlockingCall(GuardedInvocation invocation) {
         try {
             leases = invocation
                     .options(this::origin)
-                    .applyTo(() -> Leases.acquire(invocation.manager(), invocation.requests()));
+                    .applyTo(this::acquire);
         } catch (LockNotAcquiredException e) {
             return invocation.onContention(e);
         } catch (LockBackendException e) {
@@ -80,5 +86,14 @@ record BlockingCall(GuardedInvocation invocation) {
     private static boolean reenters(GuardedInvocation call) {
         return call.requests().stream()
                 .allMatch(request -> call.manager().current(request.name()).isPresent());
+    }
+
+    private Leases acquire() {
+        LockManager manager = invocation.manager();
+        List<LockRequest> requests = invocation.requests();
+        return new Leases(
+                requests.size() == 1
+                        ? List.of(MockedBeans.requireStubbed(manager.acquire(requests.getFirst()), "acquire"))
+                        : MockedBeans.requireStubbed(manager.acquireAll(requests), "acquireAll").leases());
     }
 }

@@ -1,5 +1,9 @@
 package io.distributedlock.internal.aop;
 
+import io.distributedlock.internal.transaction.Leases;
+import io.distributedlock.internal.transaction.LockScope;
+import io.distributedlock.internal.transaction.SurroundingTransaction;
+import io.distributedlock.internal.transaction.CommitCheck;
 import io.distributedlock.Lease;
 import io.distributedlock.fencing.Fence;
 import io.distributedlock.internal.declaration.LockedMethod;

@@ -1,5 +1,8 @@
 package io.distributedlock.internal.aop;
 
+import io.distributedlock.internal.transaction.Leases;
+import io.distributedlock.internal.transaction.LockScope;
+import io.distributedlock.internal.transaction.SurroundingTransaction;
 import io.distributedlock.LeaseGroup;
 import io.distributedlock.LockBackendException;
 import io.distributedlock.LockLostException;

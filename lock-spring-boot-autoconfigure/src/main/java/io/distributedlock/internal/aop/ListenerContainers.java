@@ -1,5 +1,6 @@
 package io.distributedlock.internal.aop;
 
+import io.distributedlock.internal.transaction.OpenTransactions;
 import io.distributedlock.internal.lease.CallOptions.Origin;
 import java.lang.StackWalker.StackFrame;
 import java.util.List;

@@ -1,5 +1,9 @@
 package io.distributedlock.internal.aop;
 
+import io.distributedlock.internal.transaction.Leases;
+import io.distributedlock.internal.transaction.LockScope;
+import io.distributedlock.internal.transaction.SurroundingTransaction;
+import io.distributedlock.internal.transaction.ReactiveTransactions;
 import io.distributedlock.LockLostException;
 import io.distributedlock.internal.declaration.CompletionType;
 import io.distributedlock.internal.declaration.LockedMethod;

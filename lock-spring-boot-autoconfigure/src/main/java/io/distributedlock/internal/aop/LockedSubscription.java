@@ -1,5 +1,6 @@
 package io.distributedlock.internal.aop;
 
+import io.distributedlock.internal.transaction.Leases;
 import io.distributedlock.LeaseGroup;
 import io.distributedlock.LockBackendException;
 import io.distributedlock.LockNotAcquiredException;

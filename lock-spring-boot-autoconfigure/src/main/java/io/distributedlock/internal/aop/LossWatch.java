@@ -1,5 +1,6 @@
 package io.distributedlock.internal.aop;
 
+import io.distributedlock.internal.transaction.Leases;
 import io.distributedlock.Lease;
 import io.distributedlock.LossReason;
 import java.util.ArrayList;

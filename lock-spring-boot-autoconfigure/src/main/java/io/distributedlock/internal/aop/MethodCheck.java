@@ -1,5 +1,7 @@
 package io.distributedlock.internal.aop;
 
+import io.distributedlock.internal.transaction.Leases;
+import io.distributedlock.internal.transaction.LockScope;
 import io.distributedlock.internal.declaration.LockedMethod;
 import java.util.Collections;
 import java.util.Set;

@@ -1,5 +1,6 @@
 package io.distributedlock.internal.aop;
 
+import io.distributedlock.internal.transaction.ReactiveTransactions;
 import io.distributedlock.internal.declaration.CompletionType;
 import io.distributedlock.internal.declaration.LockedMethod;
 import io.distributedlock.internal.lease.CallOptions.Origin;

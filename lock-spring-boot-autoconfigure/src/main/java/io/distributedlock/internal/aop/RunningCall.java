@@ -1,5 +1,8 @@
 package io.distributedlock.internal.aop;
 
+import io.distributedlock.internal.transaction.Leases;
+import io.distributedlock.internal.transaction.LockScope;
+import io.distributedlock.internal.transaction.SurroundingTransaction;
 import io.distributedlock.Lease;
 import io.distributedlock.LockLostException;
 import io.distributedlock.LossReason;

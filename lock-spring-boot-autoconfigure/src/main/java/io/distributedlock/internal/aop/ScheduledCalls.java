@@ -1,5 +1,6 @@
 package io.distributedlock.internal.aop;
 
+import io.distributedlock.internal.transaction.SurroundingTransaction;
 import io.distributedlock.LockBackendException;
 import io.distributedlock.LockNotAcquiredException;
 import io.distributedlock.LockRequest;

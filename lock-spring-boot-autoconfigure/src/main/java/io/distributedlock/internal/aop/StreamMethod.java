@@ -1,5 +1,6 @@
 package io.distributedlock.internal.aop;
 
+import io.distributedlock.internal.transaction.LockScope;
 import io.distributedlock.internal.declaration.CompletionType;
 import io.distributedlock.internal.declaration.LockedMethod;
 import java.util.Objects;

@@ -1,7 +1,10 @@
 /**
  * Runs bean methods under the locks that their annotations declare. Start reading at {@code LockInterceptor}.
- * Annotations are read in {@code internal.declaration}, lock names are built in {@code internal.name}, and jobs run in
- * {@code internal.job}.
+ * Annotations are read in {@code internal.declaration}, lock names are built in {@code internal.name}, jobs run in
+ * {@code internal.job}, and {@code internal.transaction} ties locks to transactions.
+ *
+ * <p>Blocking and asynchronous calls share this package, because the advice inside the lock serves both: apart, they
+ * would depend on each other, and most of their classes would be public.
  *
  * <h2>Classes</h2>
  *
@@ -20,16 +23,12 @@
  *   <li><b>Context on other threads:</b> {@code AsyncCall}, carried by {@code CallScopedFlux} and
  *       {@code CoroutineElement} (installed by {@code Coroutines}); {@code CallerContext} and
  *       {@code AsyncRequestAttributes}. {@code TenantCheck} asks {@code RoutingDataSources} whether one is missing.
- *   <li><b>Transactions:</b> {@code SurroundingTransaction} (with {@code ReleaseAfterCompletion}) and
- *       {@code ReactiveTransactions} (with {@code OmittedCompletion}) defer the release, {@code SpringNoteTransactions}
- *       defers notes, or rejects them if {@code CommitCheck} reports a reactive transaction,
- *       {@code CommitCheck} rolls back after a loss, and {@code FenceInterceptor} enters the fence and checks the locks
- *       once more. {@code OpenTransactions} detects late locks, and {@code internal.jpa} reads entities again.
- *   <li><b>Work that outlives a cancellation:</b> {@code ThreadsInCall}, and the {@code CommitsInFlight} that
- *       {@code CommitCheck} reports, delay the release. {@code MethodFutures} lets a loss cancel through advice.
+ *   <li><b>Fences:</b> {@code FenceInterceptor} enters the fence and checks the locks once more.
+ *   <li><b>Work that outlives a cancellation:</b> {@code ThreadsInCall} delays the release. {@code MethodFutures} lets
+ *       a loss cancel through advice.
  *   <li><b>Scheduled jobs:</b> {@code ScheduledCalls} and {@code ReactiveRun} pass the scheduler's calls to
  *       {@code internal.job}.
- *   <li><b>Support:</b> {@code Futures}, {@code JdbcConnections}, {@code ListenerBeans} and {@code MockedBeans}.
+ *   <li><b>Support:</b> {@code Futures}, {@code ListenerBeans} and {@code MockedBeans}.
  * </ul>
  *
  * <h2>Default order of advice, outermost first</h2>
@@ -57,7 +56,7 @@
  *       that runs the method, or submits a task to {@code CallThreads}.
  * </ul>
  *
- * <h2>Thread-locals</h2>
+ * <h2>Thread-locals and scoped values</h2>
  *
  * <ul>
  *   <li>The engine's {@code CallContext}: the leases that the thread can re-enter. It must work without Spring.
@@ -65,14 +64,12 @@
  *   <li>{@code AsyncCall}: the asynchronous call that is bound to the thread. Entering one sets the other two. It is a
  *       separate stack, because a stream suspends its call while it signals downstream.
  *   <li>{@code StreamMethod}: the stream whose inner advice is running, to detect advice that postpones the method.
- *   <li>{@code OpenTransactions}: the transactions of the thread, including suspended ones. Only for a warning.
  * </ul>
  *
  * <h2>Monitors</h2>
  *
- * <p>There are four kinds: the synchronized weak collections of the transaction classes, {@code LossWatch} and
- * {@code MethodCheck}; the context of a reactive transaction;
- * each {@code LossInterrupt} and {@code ThreadsInCall}; and each
+ * <p>There are three kinds: the synchronized weak collections of {@code LossWatch} and
+ * {@code MethodCheck}; each {@code LossInterrupt} and {@code ThreadsInCall}; and each
  * {@code AsyncRequestAttributes}, which also calls the servlet request and session under its monitor. No code here
  * nests them, and none is held while a locked method runs or a call waits for the store. Other shared state is
  * volatile, atomic or in concurrent collections.

@@ -1,5 +1,7 @@
 package io.distributedlock.internal.aop;
 
+import io.distributedlock.internal.transaction.Leases;
+import io.distributedlock.internal.transaction.LockScope;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.distributedlock.Lease;

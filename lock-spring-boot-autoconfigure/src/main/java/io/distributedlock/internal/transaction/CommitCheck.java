@@ -1,4 +1,4 @@
-package io.distributedlock.internal.aop;
+package io.distributedlock.internal.transaction;
 
 import io.distributedlock.Lease;
 import io.distributedlock.LockLostException;
@@ -48,7 +48,7 @@ public final class CommitCheck implements TransactionExecutionListener {
     }
 
     /** Whether the transaction of the running method began after the calling thread acquired this lease. */
-    boolean hasTransactionBegunUnder(Lease lease) {
+    public boolean hasTransactionBegunUnder(Lease lease) {
         return TransactionSynchronizationManager.isSynchronizationActive()
                 && TransactionSynchronizationManager.getSynchronizations().stream()
                         .anyMatch(synchronization -> synchronization instanceof Begun begun

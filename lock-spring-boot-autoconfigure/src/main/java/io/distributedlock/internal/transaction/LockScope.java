@@ -1,4 +1,4 @@
-package io.distributedlock.internal.aop;
+package io.distributedlock.internal.transaction;
 
 import io.distributedlock.Lease;
 import io.distributedlock.LockLostException;
@@ -36,7 +36,7 @@ import org.springframework.transaction.TransactionExecution;
  *       a fallback that runs after a loss still rolls back.
  * </ul>
  */
-final class LockScope {
+public final class LockScope {
 
     private static final ThreadLocal<@Nullable LockScope> INNERMOST = new ThreadLocal<>();
 
@@ -58,7 +58,7 @@ final class LockScope {
     private final AtomicReference<@Nullable CommitsInFlight> commits = new AtomicReference<>();
 
     /** @param outer the scope in which the call was made, if any */
-    LockScope(@Nullable LockScope outer, LockedMethod locked, Leases leases) {
+    public LockScope(@Nullable LockScope outer, LockedMethod locked, Leases leases) {
         this.outer = open(outer);
         this.locked = locked;
         this.leases = leases;
@@ -66,11 +66,11 @@ final class LockScope {
     }
 
     /** Returns the innermost open scope of the current thread; {@code null} if there is none. */
-    static @Nullable LockScope innermost() {
+    public static @Nullable LockScope innermost() {
         return open(INNERMOST.get());
     }
 
-    static void setInnermost(@Nullable LockScope scope) {
+    public static void setInnermost(@Nullable LockScope scope) {
         if (scope == null) {
             INNERMOST.remove();
         } else {
@@ -79,7 +79,7 @@ final class LockScope {
     }
 
     /** Opens a scope on the calling thread, to be closed with {@link #endOnThread}. */
-    static LockScope beginOnThread(LockedMethod locked, Leases leases) {
+    public static LockScope beginOnThread(LockedMethod locked, Leases leases) {
         LockScope scope = new LockScope(innermost(), locked, leases);
         scope.isBlocking = true;
         setInnermost(scope);
@@ -90,7 +90,7 @@ final class LockScope {
      * Records that this thread closes the application context, for its calls that still hold their locks. Stops at an
      * asynchronous call: its callers run on other threads, where the shutdown may release their locks mid-work.
      */
-    static void threadClosesContext() {
+    public static void threadClosesContext() {
         for (LockScope scope = innermost(); scope != null; scope = scope.isBlocking ? scope.outer() : null) {
             if (scope.leases.all().stream().allMatch(lease -> Leases.lossOf(lease) == null)) {
                 scope.closesContext = true;
@@ -99,26 +99,26 @@ final class LockScope {
     }
 
     /** Whether the method itself has closed the application context, which releases its locks. */
-    boolean closesContext() {
+    public boolean closesContext() {
         return closesContext;
     }
 
-    boolean hasEnded() {
+    public boolean hasEnded() {
         return ended;
     }
 
-    void endOnThread() {
+    public void endOnThread() {
         end();
         setInnermost(outer());
     }
 
     /** Keeps the scope open after {@link #end}, for work of the call that cannot be stopped or awaited. */
-    void delayEnd(long seconds) {
+    public void delayEnd(long seconds) {
         endDelaySeconds = seconds;
     }
 
     /** Must be called before the leases are closed. */
-    void end() {
+    public void end() {
         rememberLoss();
         if (endDelaySeconds == 0) {
             ended = true;
@@ -153,8 +153,7 @@ final class LockScope {
         }
     }
 
-    @Nullable
-    LockScope outer() {
+    public @Nullable LockScope outer() {
         outer = open(outer);
         return outer;
     }
@@ -171,16 +170,16 @@ final class LockScope {
         return open;
     }
 
-    LockedMethod locked() {
+    public LockedMethod locked() {
         return locked;
     }
 
-    Leases leases() {
+    public Leases leases() {
         return leases;
     }
 
     /** The leases of this scope, and of the open ones around it, except of those that ignore a loss. */
-    List<Lease> leasesWithOuter() {
+    public List<Lease> leasesWithOuter() {
         List<Lease> all = new ArrayList<>();
         for (LockScope scope = this; scope != null; scope = scope.outer()) {
             if (!scope.ignoresLoss()) {
@@ -191,7 +190,7 @@ final class LockScope {
     }
 
     /** Throws if a lock is already lost. {@code onLoss} does not apply, because the method has not started. */
-    void checkBeforeMethod() {
+    public void checkBeforeMethod() {
         for (Lease lease : leases.all()) {
             LockLostException lost = Leases.lossOf(lease);
             if (lost != null) {
@@ -212,18 +211,17 @@ final class LockScope {
         }
     }
 
-    boolean ignoresLoss() {
+    public boolean ignoresLoss() {
         return !locked.throwsOnLoss();
     }
 
     /** Names the method's own transaction, whose commit is the last chance to enter a fence. */
-    void endsWith(String transaction) {
+    public void endsWith(String transaction) {
         lastTransaction = transaction;
     }
 
     /** Returns the exception for a method with {@code fencing = MANUAL} that has entered no fence, or {@code null}. */
-    @Nullable
-    RuntimeException missingFence() {
+    public @Nullable RuntimeException missingFence() {
         return fences == null ? null : unfenced(fences.missing());
     }
 
@@ -267,18 +265,18 @@ final class LockScope {
     }
 
     /** Completes when no transaction that began in this scope is committing. The locks must be held until then. */
-    CompletableFuture<Void> commitsEnded() {
+    public CompletableFuture<Void> commitsEnded() {
         CommitsInFlight known = commits.get();
         return known == null ? CompletableFuture.allOf() : known.ended();
     }
 
     /** Refuses further commits. Completes when all commits that may belong to this call have ended. */
-    CompletableFuture<Void> cancel() {
+    public CompletableFuture<Void> cancel() {
         isCancelled = true;
         return CompletableFuture.allOf(commitsEnded(), CommitsInFlight.OF_UNKNOWN_CALLS.ended());
     }
 
-    boolean isCancelled() {
+    public boolean isCancelled() {
         return isCancelled;
     }
 
@@ -287,16 +285,16 @@ final class LockScope {
         hasCommitted = true;
     }
 
-    boolean hasCommitted() {
+    public boolean hasCommitted() {
         return hasCommitted;
     }
 
     /** Records that the work counts as done. A loss then no longer affects the transactions that outlive the call. */
-    void succeeded() {
+    public void succeeded() {
         hasSucceeded = true;
     }
 
-    boolean hasSucceeded() {
+    public boolean hasSucceeded() {
         return hasSucceeded;
     }
 }

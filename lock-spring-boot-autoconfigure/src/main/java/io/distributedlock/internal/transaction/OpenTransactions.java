@@ -1,4 +1,4 @@
-package io.distributedlock.internal.aop;
+package io.distributedlock.internal.transaction;
 
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
@@ -10,7 +10,7 @@ import org.springframework.transaction.TransactionExecution;
  * The transactions that the current thread has begun and not completed. Spring exposes only the active one, but those
  * that are suspended or run their completion callbacks also keep their database connections.
  */
-final class OpenTransactions {
+public final class OpenTransactions {
 
     /** Only JDK types and weak references, so that a pooled thread keeps no connection or class loader alive. */
     private static final ThreadLocal<@Nullable List<WeakReference<TransactionExecution>>> BEGUN = new ThreadLocal<>();
@@ -56,7 +56,7 @@ final class OpenTransactions {
                         .orElse(null);
     }
 
-    static boolean exist() {
+    public static boolean exist() {
         return innermost(BEGUN.get()) != null;
     }
 

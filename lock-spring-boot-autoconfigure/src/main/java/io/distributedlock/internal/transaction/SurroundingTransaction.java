@@ -1,4 +1,4 @@
-package io.distributedlock.internal.aop;
+package io.distributedlock.internal.transaction;
 
 import io.distributedlock.Lease;
 import io.distributedlock.internal.declaration.LockedMethod;
@@ -28,7 +28,7 @@ import org.springframework.util.ClassUtils;
  */
 public final class SurroundingTransaction implements Predicate<Lease> {
 
-    static final String LOCK_OUTSIDE =
+    public static final String LOCK_OUTSIDE =
             "Acquire the lock outside the transaction: move @DistributedLock to the method that begins the outermost one";
 
     private static final Logger log = LoggerFactory.getLogger(SurroundingTransaction.class);
@@ -57,12 +57,12 @@ public final class SurroundingTransaction implements Predicate<Lease> {
         return true;
     }
 
-    boolean isActive() {
+    public boolean isActive() {
         return TransactionSynchronizationManager.isActualTransactionActive()
                 && TransactionSynchronizationManager.isSynchronizationActive();
     }
 
-    FreshReads freshReads() {
+    public FreshReads freshReads() {
         return freshReads;
     }
 
@@ -72,7 +72,7 @@ public final class SurroundingTransaction implements Predicate<Lease> {
      *
      * @param reenters whether the call already holds its locks. It then does not wait, and was checked before
      */
-    void warnAboutLateLock(LockedMethod locked, Class<?> targetClass, BooleanSupplier reenters) {
+    public void warnAboutLateLock(LockedMethod locked, Class<?> targetClass, BooleanSupplier reenters) {
         if ((isActive() || OpenTransactions.exist())
                 && !locked.hasOnlySemaphores()
                 && !reenters.getAsBoolean()
@@ -82,7 +82,7 @@ public final class SurroundingTransaction implements Predicate<Lease> {
     }
 
     /** A method that returns a future runs on another thread, where its writes would commit on their own. */
-    void refuseToJoin(LockedMethod locked, Class<?> targetClass) {
+    public void refuseToJoin(LockedMethod locked, Class<?> targetClass) {
         if (isActive()
                 && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
                 && !OpenTransactions.isInnermostCommitting()
@@ -119,13 +119,13 @@ public final class SurroundingTransaction implements Predicate<Lease> {
     }
 
     /** Whether a call suspends the active transaction, so that its writes are final when it returns. */
-    boolean isSuspendedBy(LockedMethod locked, Class<?> targetClass) {
+    public boolean isSuspendedBy(LockedMethod locked, Class<?> targetClass) {
         return isActive()
                 && isSuspendedBy(locked, targetClass, TransactionSynchronizationManager.getCurrentTransactionName());
     }
 
     /** @param active the active transaction's name; may be the method's own, if it began before the lock */
-    boolean isSuspendedBy(LockedMethod locked, Class<?> targetClass, @Nullable String active) {
+    public boolean isSuspendedBy(LockedMethod locked, Class<?> targetClass, @Nullable String active) {
         return attribute(locked.method(), targetClass)
                         .filter(SurroundingTransaction::suspends)
                         .isPresent()
@@ -145,7 +145,7 @@ public final class SurroundingTransaction implements Predicate<Lease> {
     }
 
     /** Returns the name of the transaction that {@code @Transactional} begins for a method. */
-    Optional<String> ownTransactionName(LockedMethod locked, Class<?> targetClass) {
+    public Optional<String> ownTransactionName(LockedMethod locked, Class<?> targetClass) {
         return attribute(locked.method(), targetClass)
                 .map(attribute -> nameOf(attribute, locked.method(), targetClass));
     }
@@ -159,7 +159,7 @@ public final class SurroundingTransaction implements Predicate<Lease> {
     }
 
     /** Whether a method begins a transaction if none is active. */
-    boolean isBegunBy(LockedMethod locked, Class<?> targetClass) {
+    public boolean isBegunBy(LockedMethod locked, Class<?> targetClass) {
         return attribute(locked.method(), targetClass)
                 .filter(SurroundingTransaction::begins)
                 .isPresent();

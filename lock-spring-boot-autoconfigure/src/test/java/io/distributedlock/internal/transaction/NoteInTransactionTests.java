@@ -1,4 +1,4 @@
-package io.distributedlock.internal.aop;
+package io.distributedlock.internal.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;

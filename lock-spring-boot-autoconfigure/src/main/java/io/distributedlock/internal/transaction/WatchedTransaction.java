@@ -1,4 +1,4 @@
-package io.distributedlock.internal.aop;
+package io.distributedlock.internal.transaction;
 
 import io.distributedlock.Lease;
 import io.distributedlock.LockLostException;

@@ -1,4 +1,4 @@
-package io.distributedlock.internal.aop;
+package io.distributedlock.internal.transaction;
 
 import io.distributedlock.Lease;
 import io.distributedlock.LockLostException;
@@ -17,23 +17,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param all the leases in order of acquisition
  */
-record Leases(List<Lease> all) {
-
-    static Leases acquire(LockManager manager, List<LockRequest> requests) {
-        return new Leases(
-                requests.size() == 1
-                        ? List.of(MockedBeans.requireStubbed(manager.acquire(requests.get(0)), "acquire"))
-                        : MockedBeans.requireStubbed(manager.acquireAll(requests), "acquireAll")
-                                .leases());
-    }
+public record Leases(List<Lease> all) {
 
     /** Lets others acquire the locks right after the release, because the work failed or never started. */
-    void waiveMinHoldTimes() {
+    public void waiveMinHoldTimes() {
         all.forEach(Lease::waiveMinHoldTime);
     }
 
     /** Acts on the turns that a nested call has among its siblings. */
-    void forTurns(Consumer<TakesTurns> action) {
+    public void forTurns(Consumer<TakesTurns> action) {
         for (Lease lease : all) {
             if (lease instanceof TakesTurns own) {
                 action.accept(own);
@@ -47,32 +39,32 @@ record Leases(List<Lease> all) {
      * @param transaction defers the release until the active transaction, if any, has completed
      * @param ignoresLoss whether that transaction may commit after a lock was lost
      */
-    void release(@Nullable SurroundingTransaction transaction, boolean ignoresLoss) {
+    public void release(@Nullable SurroundingTransaction transaction, boolean ignoresLoss) {
         if (transaction == null || !transaction.defersRelease(all, ignoresLoss)) {
             GroupRelease.release(all);
         }
     }
 
     /** Releases all leases in reverse order, without blocking. Completes when the store has replied. */
-    CompletableFuture<Void> releaseAsync() {
+    public CompletableFuture<Void> releaseAsync() {
         return GroupRelease.releaseAsync(all);
     }
 
     /** Releases the leases of a call whose method never ran. */
-    void releaseUnused() {
+    public void releaseUnused() {
         waiveMinHoldTimes();
         releaseAsync();
     }
 
     /** Whether two leases belong to the same grant. A re-entered lock has several leases. */
-    static boolean haveSameGrant(Lease one, Lease other) {
+    public static boolean haveSameGrant(Lease one, Lease other) {
         return one.name().equals(other.name())
                 && one.holder().equals(other.holder())
                 && one.fencingToken() == other.fencingToken();
     }
 
     /** Returns the exception for a lost lease; {@code null} if it is held, or was released by the method itself. */
-    static @Nullable LockLostException lossOf(Lease lease) {
+    public static @Nullable LockLostException lossOf(Lease lease) {
         try {
             lease.ensureHeld();
             return null;
@@ -84,7 +76,7 @@ record Leases(List<Lease> all) {
     }
 
     /** Whether a lease was released, as opposed to held or lost. */
-    static boolean isClosed(Lease lease) {
+    public static boolean isClosed(Lease lease) {
         return !lease.isHeld() && lossOf(lease) == null;
     }
 

@@ -1,4 +1,4 @@
-package io.distributedlock.internal.aop;
+package io.distributedlock.internal.transaction;
 
 import io.distributedlock.Lease;
 import io.distributedlock.internal.fencing.ReactiveTransactionRegistry;
@@ -15,12 +15,12 @@ import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
 
 /** The counterpart of {@link SurroundingTransaction} for reactive transactions. */
-final class ReactiveTransactions {
+public final class ReactiveTransactions {
 
     private ReactiveTransactions() {}
 
     /** Also true if the transaction is suspended: Spring keeps the state of both in one context. */
-    static boolean isIn(ContextView subscriber) {
+    public static boolean isIn(ContextView subscriber) {
         return subscriber.hasKey(TransactionContext.class);
     }
 
@@ -31,7 +31,7 @@ final class ReactiveTransactions {
      * @param joins tests whether the call participates in the transaction with the given name
      * @return whether a transaction will release them
      */
-    static Mono<Boolean> deferRelease(List<Lease> leases, boolean ignoresLoss, Predicate<@Nullable String> joins) {
+    public static Mono<Boolean> deferRelease(List<Lease> leases, boolean ignoresLoss, Predicate<@Nullable String> joins) {
         return TransactionContextManager.currentContext()
                 .onErrorResume(NoTransactionException.class, none -> Mono.empty())
                 .filter(around -> around.isActualTransactionActive()

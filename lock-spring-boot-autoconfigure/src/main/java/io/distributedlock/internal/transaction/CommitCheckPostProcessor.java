@@ -1,4 +1,4 @@
-package io.distributedlock.internal.aop;
+package io.distributedlock.internal.transaction;
 
 import io.distributedlock.engine.LockEngine;
 import io.distributedlock.internal.jpa.FreshReads;
