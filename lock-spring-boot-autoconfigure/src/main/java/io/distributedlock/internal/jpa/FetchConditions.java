@@ -1,5 +1,7 @@
 package io.distributedlock.internal.jpa;
 
+import org.hibernate.query.sqm.tree.SqmVisitableNode;
+import java.util.HashSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -28,6 +30,7 @@ final class FetchConditions {
 
     private final List<SqmAttributeJoin<?, ?>> fetches = new ArrayList<>();
     private final List<NavigablePath> narrowed = new ArrayList<>();
+    private final Set<String> partial = new HashSet<>();
     private boolean isUnderstood = true;
 
     private FetchConditions() {}
@@ -42,22 +45,26 @@ final class FetchConditions {
         FetchConditions found = new FetchConditions();
         found.addPaths(spec.getRestriction());
         found.addPaths(spec.getHavingClausePredicate());
-        spec.getSortSpecifications()
-                .forEach(order -> order.getSortExpression().accept(new SqmPathVisitor(path -> {
-                    if (path.getLhs() instanceof SqmEntityValuedSimplePath) { // an implicit inner join
-                        found.narrowed.add(path.getNavigablePath());
-                    }
-                })));
+        spec.getSortSpecifications().forEach(order -> found.addImplicitJoins(order.getSortExpression()));
+        spec.getSelectClause().getSelectionItems().forEach(found::addImplicitJoins);
         spec.getFromClause().getRoots().forEach(found::addJoins);
-        Set<String> partial = found.fetches.stream()
+        found.fetches.stream()
                 .filter(fetch -> found.narrowed.stream().anyMatch(fetch.getNavigablePath()::isParentOrEqual))
-                .map(fetch -> fetch.getAttribute().getName())
-                .collect(Collectors.toSet());
-        return name -> found.isUnderstood && !partial.contains(name);
+                .forEach(fetch -> found.partial.add(fetch.getAttribute().getName()));
+        return name -> found.isUnderstood && !found.partial.contains(name);
+    }
+
+    private void addImplicitJoins(SqmVisitableNode expression) {
+        expression.accept(new SqmPathVisitor(path -> {
+            if (path instanceof SqmEntityValuedSimplePath || path.getLhs() instanceof SqmEntityValuedSimplePath) {
+                addPath(path);
+            }
+        }));
     }
 
     /** An inner fetch of a reference counts as a way to save queries, and not as a condition. */
     private void addJoins(SqmFrom<?, ?> from) {
+        isUnderstood &= from.getSqmTreats().stream().noneMatch(SqmFrom::hasJoins);
         for (SqmJoin<?, ?> join : from.getSqmJoins()) {
             if (join instanceof SqmAttributeJoin<?, ?> part) {
                 if (part.isFetched()) {
@@ -99,5 +106,11 @@ final class FetchConditions {
     private void addPath(SqmPath<?> path) {
         NavigablePath tested = path.getNavigablePath();
         narrowed.add(path instanceof SqmPluralValuedSimplePath ? tested.getParent() : tested);
+        // An implicit join of a collection shares the join of its fetch, or of an entity graph.
+        for (SqmPath<?> owner = path.getLhs(); owner != null; owner = owner.getLhs()) {
+            if (owner instanceof SqmPluralValuedSimplePath) {
+                partial.add(owner.getNavigablePath().getLocalName());
+            }
+        }
     }
 }

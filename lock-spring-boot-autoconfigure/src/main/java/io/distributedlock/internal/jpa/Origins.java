@@ -65,7 +65,7 @@ final class Origins implements SessionEventListener {
     // A statement uses one event of each kind for all its rows, and so is looked up once.
     private @Nullable PreLoadEvent loadingEvent;
     private @Nullable RunningQuery loading;
-    private int rows;
+    private boolean hasSeenCollections;
     private WeakReference<@Nullable PostLoadEvent> loadedEvent = new WeakReference<>(null);
     private Predicate<EntityPersister> copiesRows = _ -> true;
 
@@ -105,11 +105,9 @@ final class Origins implements SessionEventListener {
         if (loadingEvent != event || loading == null) {
             loadingEvent = event;
             loading = RunningQuery.of(session);
-            rows = 0;
+            hasSeenCollections = false;
         }
-        if (Integer.bitCount(++rows) == 1) { // nearly always, the first row shows the collections
-            collections.rowIsLoading(loading);
-        }
+        hasSeenCollections = hasSeenCollections || collections.rowIsLoading(loading);
         if (session.getPersistenceContextInternal().getNumberOfManagedEntities() == 0) {
             firstStates.clear();
         }

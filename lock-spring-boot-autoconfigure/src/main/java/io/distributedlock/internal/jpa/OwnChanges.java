@@ -40,16 +40,13 @@ record OwnChanges(SessionImplementor session, Origins origins) {
         differing.removeIf(key -> listed.containsKey(key) && inTable.contains(key));
 
         boolean isOnlyInMemory = type.isInverse() && type.isOneToMany();
-        boolean followsElements = isOnlyInMemory || type.hasWhereRestrictions() || elements.hasWhereRestrictions();
         Map<EntityKey, @Nullable Object> own = new HashMap<>();
         for (EntityKey key : differing) {
             Object element = listed.get(key);
             EntityEntry entry = entryOf(key, element);
             Write write = origins.lastWriteOf(entry);
             boolean isOwn = (element != null && !session.contains(element))
-                    || (followsElements && write != Write.NONE)
-                    || (isOnlyInMemory
-                            && (element == null ? entry != null && atFirst.contains(key) : !atFirst.contains(key)));
+                    || (isOnlyInMemory && (write != Write.NONE || (element == null ? entry != null && atFirst.contains(key) : !atFirst.contains(key))));
             if (isOwn && write != Write.BY_ANOTHER) {
                 own.put(key, element);
             }

@@ -46,11 +46,13 @@ final class WholeCollections {
         this.context = session.getPersistenceContextInternal();
     }
 
-    void rowIsLoading(RunningQuery query) {
+    /** @return whether the statement has begun to fill collections */
+    boolean rowIsLoading(RunningQuery query) {
         Collection<?> loading = query.loadingCollections();
         if (loading != null) {
             running.put(query.state(), loading);
         }
+        return loading != null;
     }
 
     void rowsAreLoaded(RunningQuery query) {

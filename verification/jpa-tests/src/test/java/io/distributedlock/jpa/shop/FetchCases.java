@@ -99,6 +99,49 @@ abstract class FetchCases extends ShopFixture {
     }
 
     @Test
+    void implicitJoinSharesThatOfTheFetchOrGraph() {
+        for (boolean hasGraph : List.of(false, true)) {
+            keepsOnlyTheSecondReview(() -> {
+                var is = entities.getCriteriaBuilder();
+                var query = is.createQuery(Item.class);
+                Root<Item> item = query.from(Item.class);
+                var graph = entities.createEntityGraph(Item.class);
+                if (hasGraph) {
+                    graph.addAttributeNodes("reviews");
+                } else {
+                    item.fetch("reviews");
+                }
+                query.where(is.equal(item.get("reviews").get("body"), "r2"));
+                return entities.createQuery(query)
+                        .setHint("jakarta.persistence.loadgraph", graph)
+                        .getSingleResult();
+            });
+        }
+    }
+
+    @Test
+    void selectedReferenceOfTheElements() {
+        other("insert into route (id) values (1)", "insert into trip (id, route_id, item_id) values (1, 1, 1), (2, 1, null)");
+        Route route = (Route) entities.createQuery("select r, t.item from Route r join fetch r.trips t", Object[].class)
+                .getSingleResult()[0];
+        assertThat(route.trips).hasSize(1);
+        inCode("route", () -> assertThat(route.trips).hasSize(1));
+    }
+
+    @Test
+    void firstCollectionIsInALateRow() {
+        for (int before = 1; before <= 5; before++) {
+            other("insert into review (id, body) values (%s, 'loose')".formatted(-10 - before));
+            getsTheNewReview(() -> entities.createQuery(
+                            "from Review r left join fetch r.item i left join fetch i.reviews order by r.id",
+                            Review.class)
+                    .getResultList()
+                    .getLast()
+                    .item);
+        }
+    }
+
+    @Test
     void partialFetchLoadsNoNewEntity() {
         keepsOnlyTheSecondReview(() -> {
             item();

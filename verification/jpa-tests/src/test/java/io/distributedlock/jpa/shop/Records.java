@@ -1,5 +1,7 @@
 package io.distributedlock.jpa.shop;
 
+import jakarta.persistence.JoinTable;
+import jakarta.persistence.ManyToMany;
 import jakarta.persistence.CollectionTable;
 import jakarta.persistence.Column;
 import jakarta.persistence.ElementCollection;
@@ -118,6 +120,16 @@ final class Records {
 
         @OneToMany(mappedBy = "route", fetch = FetchType.EAGER)
         List<Trip> trips;
+    }
+
+    @Entity(name = "Booklet")
+    public static class Booklet {
+        @Id
+        Long id;
+
+        @ManyToMany
+        @JoinTable(name = "booklet_coupon")
+        List<Model.Coupon> coupons;
     }
 
     @Entity(name = "Trip")

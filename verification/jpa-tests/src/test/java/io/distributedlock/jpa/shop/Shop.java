@@ -22,7 +22,7 @@ final class Shop implements AutoCloseable {
     static final String SALE = "update item set stock = stock - 1 where id = 1";
 
     private static final String TABLES =
-            "memo trip wished spot wish wallet guest phone page tag review offer item category doc meter customer_role customer"
+            "booklet_coupon booklet memo trip wished spot wish wallet guest phone page tag review offer item category doc meter customer_role customer"
                     + " shop_role profile bin refund receipt card payment step amount stop cart coupon_code coupon voucher"
                     + " contract_aud contract entry visit tally room route_town route_fare route";
 
