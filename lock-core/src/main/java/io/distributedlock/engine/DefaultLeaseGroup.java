@@ -24,7 +24,7 @@ record DefaultLeaseGroup(List<LeaseHandle> handles) implements LeaseGroup {
     }
 
     private static void release(List<LeaseHandle> handles) {
-        if (handles.size() <= GroupRelease.AT_ONCE || handles.get(0).belongsToThread()) {
+        if (handles.size() <= GroupRelease.AT_ONCE || handles.getFirst().belongsToThread()) {
             GroupRelease.release(handles);
         } else {
             GroupRelease.releaseAsync(handles);
@@ -39,12 +39,11 @@ record DefaultLeaseGroup(List<LeaseHandle> handles) implements LeaseGroup {
     @Override
     public void close() {
         List<LeaseHandle> now = new ArrayList<>();
-        for (int i = handles.size() - 1; i >= 0; i--) {
-            if (handles.get(i).isReleasedByClose()) {
-                now.add(handles.get(i));
+        for (LeaseHandle handle : handles.reversed()) {
+            if (handle.isReleasedByClose()) {
+                now.add(handle);
             }
         }
-        Collections.reverse(now);
-        release(now);
+        release(now.reversed());
     }
 }

@@ -80,9 +80,9 @@ final class PendingClaims {
         if (claims.isEmpty()) {
             return null;
         }
-        PendingClaim oldest = claims.get(0);
+        PendingClaim oldest = claims.getFirst();
         if (first == null || !oldest.fits(first.request())) {
-            return claims.remove(0);
+            return claims.removeFirst();
         }
         int index = oldest.ends() - first.ends() < 0 ? 0 : claims.size() - 1;
         return callersCovered() - callersCoveredBy(claims.get(index)) >= callers ? claims.remove(index) : null;

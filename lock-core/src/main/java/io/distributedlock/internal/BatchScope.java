@@ -9,7 +9,7 @@ import java.util.List;
  */
 public final class BatchScope {
 
-    private static final ThreadLocal<List<Runnable>> DEFERRED = new ThreadLocal<>();
+    private static final ScopedValue<List<Runnable>> DEFERRED = ScopedValue.newInstance();
 
     private BatchScope() {}
 
@@ -20,27 +20,24 @@ public final class BatchScope {
             return;
         }
         List<Runnable> deferred = new ArrayList<>();
-        DEFERRED.set(deferred);
         try {
-            requests.run();
+            ScopedValue.where(DEFERRED, deferred).run(requests);
         } finally {
-            DEFERRED.remove();
             deferred.forEach(Runnable::run);
         }
     }
 
     /** Whether this thread is inside {@link #send}. */
     public static boolean isOpen() {
-        return DEFERRED.get() != null;
+        return DEFERRED.isBound();
     }
 
     /** Runs a task at the end of this thread's scope, or now if there is none. */
     public static void afterwards(Runnable task) {
-        List<Runnable> deferred = DEFERRED.get();
-        if (deferred == null) {
-            task.run();
+        if (isOpen()) {
+            DEFERRED.get().add(task);
         } else {
-            deferred.add(task);
+            task.run();
         }
     }
 }

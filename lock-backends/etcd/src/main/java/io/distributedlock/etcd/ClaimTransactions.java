@@ -107,7 +107,7 @@ final class ClaimTransactions {
     }
 
     private static QueueSnapshot endOfQueue(Reply reply) {
-        GetResponse last = reply.reads().get(0);
+        GetResponse last = reply.reads().getFirst();
         return QueueSnapshot.ofNewestFirst(last, reply.revision(), last.getKvs().size() >= WINDOW);
     }
 
@@ -199,7 +199,7 @@ final class ClaimTransactions {
     }
 
     private static QueueSnapshot queueOf(Reply reply) {
-        return QueueSnapshot.of(reply.reads().get(0), reply.revision());
+        return QueueSnapshot.of(reply.reads().getFirst(), reply.revision());
     }
 
     private static Op put(OwnKey claim, ByteSequence value, long lease) {

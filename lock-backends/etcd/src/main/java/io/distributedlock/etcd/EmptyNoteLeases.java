@@ -1,5 +1,6 @@
 package io.distributedlock.etcd;
 
+import java.util.concurrent.Future;
 import io.distributedlock.internal.store.StoredNote;
 import io.etcd.jetcd.lease.LeaseGrantResponse;
 import java.time.Duration;
@@ -46,7 +47,7 @@ final class EmptyNoteLeases {
     /** Stops using a lease that etcd no longer has. */
     synchronized void forget(long id) {
         CompletableFuture<Long> lease = current;
-        if (lease != null && lease.isDone() && !lease.isCompletedExceptionally() && lease.join() == id) {
+        if (lease != null && lease.state() == Future.State.SUCCESS && lease.resultNow() == id) {
             current = null;
         }
     }

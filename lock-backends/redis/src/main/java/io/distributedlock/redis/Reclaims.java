@@ -91,7 +91,7 @@ final class Reclaims {
     CompletableFuture<String> restore(List<LockGrant> grants, String renewed) {
         GracePeriod grace = renewed.indexOf('0') < 0
                 ? null
-                : servers.gracePeriodOf(grants.get(0).claim().name());
+                : servers.gracePeriodOf(grants.getFirst().claim().name());
         if (grace == null) {
             return CompletableFuture.completedFuture(renewed);
         }

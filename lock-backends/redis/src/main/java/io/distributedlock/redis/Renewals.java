@@ -103,7 +103,7 @@ final class Renewals {
                 .thenCompose(renewed -> reclaims.restore(batch, renewed));
         return held.whenComplete((flags, failure) -> {
             Renewal result = failure == null
-                    ? new Renewal.Renewed(sentNanos.get(), batch.get(0).claim().leaseTime())
+                    ? new Renewal.Renewed(sentNanos.get(), batch.getFirst().claim().leaseTime())
                     : new Renewal.Unknown(Causes.unwrap(failure));
             for (int i = 0; i < indexes.size(); i++) {
                 results.set(indexes.get(i), failure != null || flags.charAt(i) == '1' ? result : NOT_HELD);

@@ -86,7 +86,7 @@ final class ClaimCreation {
                 // A client without permission to create a parent is rejected even if the parent exists.
                 .handle((all, failure) -> Optional.ofNullable(failure))
                 .thenCompose(
-                        failure -> failure.isEmpty() && parents.get(0).join().isNoNode()
+                        failure -> failure.isEmpty() && parents.getFirst().join().isNoNode()
                                 ? CompletableFuture.failedFuture(missingChroot())
                                 : create(attempt, failure.orElse(null)));
     }

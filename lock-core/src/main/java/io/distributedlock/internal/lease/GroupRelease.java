@@ -49,13 +49,11 @@ public final class GroupRelease {
     @SuppressWarnings("MixedMutabilityReturnType") // callers only read it
     private static <T> List<T> sendInReverse(List<? extends Lease> leases, Function<Lease, T> release) {
         if (leases.size() == 1) {
-            return List.of(release.apply(leases.get(0))); // does not queue with the requests of large calls
+            return List.of(release.apply(leases.getFirst())); // does not queue with the requests of large calls
         }
         List<T> sent = new ArrayList<>();
         BatchScope.send(() -> {
-            for (int i = leases.size() - 1; i >= 0; i--) {
-                sent.add(release.apply(leases.get(i)));
-            }
+            leases.reversed().forEach(lease -> sent.add(release.apply(lease)));
         });
         return sent;
     }

@@ -60,7 +60,7 @@ public record Place(LockMode mode, int permits) {
     private boolean fitsBehind(int holders, List<Place> queue) {
         return holders == 0
                 || (mode == LockMode.SHARED
-                        && queue.get(0).mode == LockMode.SHARED
+                        && queue.getFirst().mode == LockMode.SHARED
                         && (permits == 0 || holders < permits));
     }
 }

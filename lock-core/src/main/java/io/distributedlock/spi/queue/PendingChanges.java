@@ -1,5 +1,6 @@
 package io.distributedlock.spi.queue;
 
+import java.util.SequencedSet;
 import io.distributedlock.spi.queue.QueueChange.PendingStep;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -49,7 +50,7 @@ final class PendingChanges {
     private boolean singlesGoFirst;
 
     /** Locks of a failed batch. Each runs alone until it has succeeded, so that one bad record fails only one batch. */
-    private final Set<String> suspects = new LinkedHashSet<>();
+    private final SequencedSet<String> suspects = new LinkedHashSet<>();
 
     /** How many changes of each lock have been taken and not finished. */
     private final Map<String, Integer> running = new HashMap<>();
@@ -91,7 +92,7 @@ final class PendingChanges {
     synchronized void suspect(String name) {
         suspects.remove(name); // the latest one goes last
         if (suspects.add(name) && suspects.size() > MAX_SUSPECTS) {
-            suspects.remove(suspects.iterator().next());
+            suspects.removeFirst();
         }
     }
 
@@ -188,7 +189,7 @@ final class PendingChanges {
         List<QueueChange> changes = new ArrayList<>();
         while (!renewals.isEmpty()
                 && renewals.element().size() == 1
-                && isSuspectRenewal(renewals.element().get(0))) {
+                && isSuspectRenewal(renewals.element().getFirst())) {
             takeRenewals(changes);
         }
         return changes;

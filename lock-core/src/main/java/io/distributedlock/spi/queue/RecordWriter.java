@@ -128,7 +128,7 @@ final class RecordWriter {
 
     private List<Stored> read(List<QueueChange> changes) throws Exception {
         List<Stored> records = changes.size() == 1
-                ? List.of(backend.read(changes.get(0).name))
+                ? List.of(backend.read(changes.getFirst().name))
                 : backend.readBatch(changes.stream().map(change -> change.name).toList());
         repliedNanos = backend.nanoTime();
         return records;
@@ -153,7 +153,7 @@ final class RecordWriter {
     private List<WriteResult> send(SortedMap<QueueChange, Write> writes) throws Exception {
         List<Write> all = List.copyOf(writes.values());
         try {
-            return all.size() == 1 ? List.of(WriteResult.of(backend.write(all.get(0)))) : backend.writeBatch(all);
+            return all.size() == 1 ? List.of(WriteResult.of(backend.write(all.getFirst()))) : backend.writeBatch(all);
         } catch (CancellationException notSent) {
             if (all.size() > 1 && !backend.supportsBatches()) {
                 writes.keySet().forEach(QueueChange::mayBeWritten); // earlier writes of the batch may have been sent

@@ -66,7 +66,7 @@ record LockUrl(String path, @Nullable String query) {
     private boolean isUnchanged(List<String> sent, List<String> segments) {
         List<String> decoded = sent.stream().map(this::decode).toList();
         return sent.stream().noneMatch(segment -> segment.contains(";"))
-                && !decoded.get(0).trim().isEmpty()
+                && !decoded.getFirst().trim().isEmpty()
                 && decoded.subList(1, decoded.size()).equals(segments);
     }
 

@@ -4,10 +4,8 @@ import io.distributedlock.internal.transaction.OpenTransactions;
 import io.distributedlock.internal.lease.CallOptions.Origin;
 import java.lang.StackWalker.StackFrame;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
@@ -40,7 +38,7 @@ public final class ListenerContainers {
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.DROP_METHOD_INFO);
 
     /** Set while a thread of this library passes the result of a listener's call on. */
-    private static final ThreadLocal<@Nullable Origin> CONTINUED = new ThreadLocal<>();
+    private static final ScopedValue<Origin> CONTINUED = ScopedValue.newInstance();
 
     private ListenerContainers() {}
 
@@ -49,14 +47,7 @@ public final class ListenerContainers {
         if (origin == Origin.OTHER) {
             return threads;
         }
-        return task -> threads.execute(() -> {
-            CONTINUED.set(origin);
-            try {
-                task.run();
-            } finally {
-                CONTINUED.remove();
-            }
-        });
+        return task -> threads.execute(() -> ScopedValue.where(CONTINUED, origin).run(task));
     }
 
     /** Returns the origin of a call on this thread, which may also continue the asynchronous call of a listener. */
@@ -65,7 +56,7 @@ public final class ListenerContainers {
             return Origin.OTHER;
         }
         AsyncCall around = AsyncCall.current();
-        Origin inherited = around == null ? Objects.requireNonNullElse(CONTINUED.get(), Origin.OTHER) : around.origin();
+        Origin inherited = around == null ? CONTINUED.orElse(Origin.OTHER) : around.origin();
         if (inherited == Origin.OTHER && STACK.walk(frames -> frames.noneMatch(ListenerContainers::isOfContainer))) {
             return Origin.OTHER;
         }

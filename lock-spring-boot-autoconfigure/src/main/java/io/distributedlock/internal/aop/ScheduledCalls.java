@@ -47,7 +47,7 @@ final class ScheduledCalls {
         }
         // The first of several locks has the records. It may be acquired before the others only if nobody waits.
         boolean hasRecords = invocation.requests().size() == 1
-                || (Duration.ZERO.equals(invocation.requests().get(0).waitTime()) && !locked.takesOver());
+                || (Duration.ZERO.equals(invocation.requests().getFirst().waitTime()) && !locked.takesOver());
         if (!(invocation.manager() instanceof LockEngine engine) || !hasRecords) {
             if (locked.takesOver()) {
                 throw locked.invalid(
@@ -73,7 +73,7 @@ final class ScheduledCalls {
         // All firings of a reactive method share one invocation, which keeps the failures of earlier ones.
         Body body = new Body(
                 invocation, locking, isFurtherCall, isFurtherCall && invocation.failure() != null, new AtomicBoolean());
-        return firing.prepare(runs.get(), engine, invocation.requests().get(0), body);
+        return firing.prepare(runs.get(), engine, invocation.requests().getFirst(), body);
     }
 
     /** The body of a run. Waits for a returned stream or future, so that the run lasts as long as the work. */

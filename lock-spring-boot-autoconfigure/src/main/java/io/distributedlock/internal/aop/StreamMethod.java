@@ -23,7 +23,7 @@ final class StreamMethod {
     static final String IS_LOCKED = "io.distributedlock.stream";
 
     /** The stream whose inner advice runs on this thread, until that advice has returned. */
-    private static final ThreadLocal<@Nullable Starting> STARTING = new ThreadLocal<>();
+    private static final ScopedValue<Starting> STARTING = ScopedValue.newInstance();
 
     /** @param scope {@code null} if the stream runs without its locks */
     private record Starting(LockedMethod locked, @Nullable LockScope scope) {}
@@ -79,13 +79,8 @@ final class StreamMethod {
 
     private Publisher<Object> start(ProxyMethodInvocation proxied) throws Throwable {
         proxied.setUserAttribute(IS_LOCKED, scope.locked());
-        Starting outer = STARTING.get();
-        STARTING.set(new Starting(scope.locked(), scope));
-        try {
-            return proceed(proxied);
-        } finally {
-            STARTING.set(outer);
-        }
+        return ScopedValue.where(STARTING, new Starting(scope.locked(), scope))
+                .call(() -> proceed(proxied));
     }
 
     private Publisher<Object> proceed(ProxyMethodInvocation proxied) throws Throwable {
@@ -99,7 +94,7 @@ final class StreamMethod {
 
     /** For advice inside the lock: proceeds, inside the call if other advice has postponed the method. */
     static @Nullable Object proceed(MethodInvocation invocation, LockedMethod locked) throws Throwable {
-        Starting starting = STARTING.get();
+        Starting starting = STARTING.isBound() ? STARTING.get() : null;
         if (starting != null && starting.locked.equals(locked)) {
             if (starting.scope != null) {
                 starting.scope.checkBeforeMethod();
@@ -118,13 +113,8 @@ final class StreamMethod {
     /** Proceeds in an outage. All subscriptions share {@link #IS_LOCKED}, so an earlier one may have set it. */
     static @Nullable Object proceedWithoutLocks(ProxyMethodInvocation invocation, LockedMethod locked)
             throws Throwable {
-        Starting outer = STARTING.get();
-        STARTING.set(new Starting(locked, null));
-        try {
-            return GuardedInvocation.proceedElsewhere(invocation.invocableClone());
-        } finally {
-            STARTING.set(outer);
-        }
+        return ScopedValue.where(STARTING, new Starting(locked, null))
+                .call(() -> GuardedInvocation.proceedElsewhere(invocation.invocableClone()));
     }
 
     private static Publisher<Object> streamWithoutLocks(ProxyMethodInvocation invocation, LockedMethod locked) {

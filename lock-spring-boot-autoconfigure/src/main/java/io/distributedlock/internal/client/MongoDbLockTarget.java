@@ -13,8 +13,8 @@ import org.springframework.core.env.Environment;
  * The client and the database for locks in MongoDB. The client is always one of the application's, so its TLS settings
  * and credentials apply.
  *
- * <p>A client bean takes precedence over Spring Data's beans, even if they use another server or database: released
- * versions keep their locks there, and would not exclude an instance that chose differently.
+ * <p>A client bean takes precedence over Spring Data's beans, even if they use another server or database: locks,
+ * tokens and job records must stay where they are when the application adds a factory or template for other data.
  * {@link MongoDbMismatchWarning} reports the difference.
  *
  * @param setting the property or bean with the address, for messages

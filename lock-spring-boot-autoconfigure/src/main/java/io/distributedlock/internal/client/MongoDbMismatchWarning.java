@@ -61,7 +61,7 @@ public final class MongoDbMismatchWarning implements SmartInitializingSingleton 
                 .toList();
         Optional<User> otherClient = kinds.stream()
                 .filter(users -> users.stream().noneMatch(User::sharesSettings))
-                .map(users -> users.get(0))
+                .map(users -> users.getFirst())
                 .findFirst();
         if (otherClient.isPresent() && !isClientMarked()) {
             refuseDefaultAddress(otherClient.get());
@@ -80,7 +80,7 @@ public final class MongoDbMismatchWarning implements SmartInitializingSingleton 
             kinds.stream()
                     .filter(users -> users.stream().noneMatch(this::sharesDatabase))
                     .findFirst()
-                    .ifPresent(users -> warnAboutDatabase(users.get(0)));
+                    .ifPresent(users -> warnAboutDatabase(users.getFirst()));
         }
     }
 

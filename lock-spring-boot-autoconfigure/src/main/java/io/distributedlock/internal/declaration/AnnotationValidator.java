@@ -42,7 +42,7 @@ final class AnnotationValidator {
         checkBeanMethod();
         checkBatchListener();
         checkGroup(locks);
-        checkContention(locks.get(0));
+        checkContention(locks.getFirst());
     }
 
     private void checkSingle(DistributedLock lock) {

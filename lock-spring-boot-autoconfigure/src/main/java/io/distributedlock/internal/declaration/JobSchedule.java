@@ -76,7 +76,7 @@ public final class JobSchedule {
         return new JobSchedule(
                 periods.isEmpty()
                         ? new CronRecurrence(crons)
-                        : new IntervalRecurrence(periods.get(0), initialDelay, isDelay));
+                        : new IntervalRecurrence(periods.getFirst(), initialDelay, isDelay));
     }
 
     /** The schedule of a {@code cron} task. The zone is that of the trigger, or else that of the scheduler's clock. */
@@ -93,7 +93,7 @@ public final class JobSchedule {
     /** Combines the schedules of a method's tasks; {@code null} if there are several and not all use {@code cron}. */
     public static @Nullable JobSchedule combine(List<JobSchedule> tasks) {
         if (tasks.size() == 1) {
-            return tasks.get(0);
+            return tasks.getFirst();
         }
         List<Cron> crons = new ArrayList<>();
         for (JobSchedule task : tasks) {

@@ -42,7 +42,7 @@ record LockDeclaration(List<NameTemplate> names, @Nullable Expression condition,
         Duration minHoldTime =
                 isAuto ? autoMinHoldTime(schedule) : duration("minHoldTime", lock.minHoldTime(), expressions);
         LockRequest times = new LockRequest(
-                StringUtils.truncate(names.get(0).text()),
+                StringUtils.truncate(names.getFirst().text()),
                 lock.permits() == 0 ? lock.mode() : LockMode.SHARED,
                 lock.permits(),
                 duration("waitTime", lock.waitTime(), expressions),

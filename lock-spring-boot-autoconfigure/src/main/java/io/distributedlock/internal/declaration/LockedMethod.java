@@ -55,7 +55,7 @@ public final class LockedMethod {
         this.completion = CompletionType.of(method, targetClass);
         new AnnotationValidator(method, completion).check(locks);
         this.method = method;
-        this.common = locks.get(0);
+        this.common = locks.getFirst();
         this.expressions = new MethodExpressions(method, InvalidLockException.describe(method), beanFactory);
         this.schedule = JobSchedule.of(method, expressions::resolvePlaceholders);
         try {
@@ -80,7 +80,7 @@ public final class LockedMethod {
         }
         this.isScheduled = annotations.isPresent(Scheduled.class);
         if (!JobSchedule.annotations(method).isEmpty() && (schedule == null || !schedule.isOff())) {
-            rejectUnclearJob(declarations.get(0).times());
+            rejectUnclearJob(declarations.getFirst().times());
         }
         if (JobSchedule.annotations(method).isEmpty() && hasAutoMinHoldTime()) {
             rejectJobForEachArgument();
@@ -171,7 +171,7 @@ public final class LockedMethod {
             List<LockRequest> locks = declarations.stream()
                     .flatMap(declaration -> declaration.requests(noCall))
                     .toList();
-            return locks.size() == 1 ? Optional.of(locks.get(0)) : Optional.empty();
+            return locks.size() == 1 ? Optional.of(locks.getFirst()) : Optional.empty();
         } catch (IllegalArgumentException dependsOnCall) {
             return Optional.empty();
         }
@@ -184,12 +184,12 @@ public final class LockedMethod {
 
     /** Whether the minHoldTime follows the schedule, as that of {@link ScheduledLock} does by default. */
     public boolean hasAutoMinHoldTime() {
-        return declarations.get(0).isAuto();
+        return declarations.getFirst().isAuto();
     }
 
     /** A loop over such calls reaches each name at another time on each instance. */
     private void rejectJobForEachArgument() {
-        if (method.getParameterCount() > 0 && declarations.get(0).templates().anyMatch(USES_ARGUMENT.asPredicate())) {
+        if (method.getParameterCount() > 0 && declarations.getFirst().templates().anyMatch(USES_ARGUMENT.asPredicate())) {
             throw new InvalidLockException(
                     method,
                     "it has no schedule, so its runs are not recorded, and an instance that calls it over 30 s after"
@@ -253,7 +253,7 @@ public final class LockedMethod {
 
     /** Whether the annotation leaves open how long a call waits, and has it throw afterwards. */
     public boolean hasDefaultWait() {
-        return declarations.get(0).times().waitTime() == null
+        return declarations.getFirst().times().waitTime() == null
                 && common.onContention() == OnContention.THROW
                 && !goesOnInOutage();
     }

@@ -38,7 +38,7 @@
  *
  * <p>If the lock is taken, {@code JobRuns.run} skips the firing, or passes it to {@code Standby} if the job has
  * {@code takeOver}. In an outage, both kinds of jobs stand by. A takeover goes through the proxy again, so that the
- * same advice applies. Its {@code Firing}, which is a thread-local on both paths, then carries the claim that already
+ * same advice applies. Its {@code Firing}, a scoped value on both paths, then carries the claim that already
  * holds the lock.
  *
  * <p>A run enters its lock twice. {@code JobRuns} holds it around the records, and the {@code JobBody} reenters it

@@ -242,7 +242,7 @@ public final class LockScope {
                                 + " or only in a transaction that was rolled back, so its writes are not protected."
                                 + " Call Fence.enter(resource, lease) before the first read,"
                                 + " or use fencing = TRANSACTION.")
-                        .formatted(locked, withoutFence.get(0).name()));
+                        .formatted(locked, withoutFence.getFirst().name()));
     }
 
     /**

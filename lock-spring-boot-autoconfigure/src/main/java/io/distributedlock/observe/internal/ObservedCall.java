@@ -45,7 +45,7 @@ final class ObservedCall implements LockListener {
     @Override
     public synchronized void waiting(LockRequest asked, @Nullable LockInfo lock) {
         if (lock != null && !lock.holders().isEmpty()) {
-            HolderInfo holder = lock.holders().get(0).info();
+            HolderInfo holder = lock.holders().getFirst().info();
             // The store may have granted the lock to this call already.
             boolean isThisCall = holder != null && traceparent().equals(holder.traceparent());
             context.holder(isThisCall ? null : holder);

@@ -28,7 +28,7 @@ abstract class CallClauses extends ManagerClauses {
     @DisplayName("holds its lock on every thread that runs its work, and on no other")
     void holdsItsLockWhereverItWorks() throws Exception {
         LockCall call = one.startCall(List.of(both.request()));
-        Lease lease = both.resultOf(call.granted()).leases().get(0);
+        Lease lease = both.resultOf(call.granted()).leases().getFirst();
 
         long reentered = both.resultOf(both.onAnotherThread(() -> {
             try (LockCall.Scope scope = call.enter();
@@ -74,7 +74,7 @@ abstract class CallClauses extends ManagerClauses {
 
         before.close();
 
-        Lease lease = both.resultOf(waiting).leases().get(0);
+        Lease lease = both.resultOf(waiting).leases().getFirst();
         assertThat(lease.fencingToken()).isGreaterThan(before.fencingToken());
         lease.close();
     }

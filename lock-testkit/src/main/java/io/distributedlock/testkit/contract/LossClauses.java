@@ -149,7 +149,7 @@ abstract class LossClauses extends ManagerClauses {
 
         try (LeaseGroup group = both.resultOf(granted)) {
             assertThat(group.leases()).hasSize(2).allMatch(Lease::isHeld);
-            assertThat(group.leases().get(0).fencingToken()).isGreaterThan(revoked);
+            assertThat(group.leases().getFirst().fencingToken()).isGreaterThan(revoked);
             assertThat(two.tryAcquire(first)).isEmpty();
         }
     }

@@ -192,7 +192,7 @@ abstract class SemaphoreClauses extends ManagerClauses {
         LockRequest raised = both.atOnce().permits(PERMITS + 1);
 
         assertThat(two.tryAcquire(lowered)).isEmpty();
-        held.get(0).close();
+        held.getFirst().close();
         assertThat(two.tryAcquire(lowered)).isEmpty();
         assertThat(two.tryAcquire(raised)).isPresent();
     }

@@ -93,9 +93,9 @@ public final class HistoryChecker {
 
     private static void check(List<Hold> history, List<String> found) {
         // Readings may be negative and may overflow: compare differences only.
-        long origin = history.get(0).from();
+        long origin = history.getFirst().from();
         history.sort(Comparator.comparingLong(hold -> hold.from() - origin));
-        Hold longest = history.get(0);
+        Hold longest = history.getFirst();
         for (int i = 1; i < history.size(); i++) {
             Hold previous = history.get(i - 1);
             Hold next = history.get(i);

@@ -197,7 +197,7 @@ public record MixedLoad(LockBackend backend, Occupancy occupancy) {
         return grant.lease().compareTo(WAIT.dividedBy(2)) < 0
                 && backend.renew(List.of(grant))
                                 .get(WAIT.toSeconds(), TimeUnit.SECONDS)
-                                .get(0)
+                                .getFirst()
                         instanceof Renewal.NotHeld;
     }
 }

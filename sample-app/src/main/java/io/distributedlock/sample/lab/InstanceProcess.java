@@ -67,7 +67,7 @@ final class InstanceProcess {
             Process process = new ProcessBuilder(command)
                     .redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start();
-            Thread reader = new Thread(() -> read(process, reports, end), "laboratory-" + arguments.get(0));
+            Thread reader = new Thread(() -> read(process, reports, end), "laboratory-" + arguments.getFirst());
             reader.setDaemon(true);
             reader.start();
             return new InstanceProcess(process);

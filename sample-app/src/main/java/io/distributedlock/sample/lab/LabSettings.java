@@ -30,7 +30,7 @@ record LabSettings(
             @Nullable Boolean fence) {}
 
     static LabSettings first(List<String> stores) {
-        return new LabSettings(LockKind.EXCLUSIVE, stores.get(0), stores, true, true, null);
+        return new LabSettings(LockKind.EXCLUSIVE, stores.getFirst(), stores, true, true, null);
     }
 
     LabSettings with(Change change) {

@@ -60,7 +60,7 @@ final class ChildServer {
                 .start();
         boolean isReady = Await.within(Duration.ofSeconds(20), () -> !process.isAlive() || replies.getAsBoolean());
         if (!isReady || !process.isAlive()) {
-            throw new IOException("%s did not start; %s says why".formatted(program.get(0), log));
+            throw new IOException("%s did not start; %s says why".formatted(program.getFirst(), log));
         }
         return new ChildServer(process);
     }

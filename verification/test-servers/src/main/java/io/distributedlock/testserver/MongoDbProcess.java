@@ -47,9 +47,9 @@ final class MongoDbProcess extends ServerProcess {
     /** Starts a router, which comes first in the result, a config server and one shard. */
     static List<MongoDbProcess> startSharded(Path binary) throws IOException {
         MongoDbProcess config =
-                startReplicaSet(binary, 1, "config", List.of("--configsvr")).get(0);
+                startReplicaSet(binary, 1, "config", List.of("--configsvr")).getFirst();
         MongoDbProcess shard =
-                startReplicaSet(binary, 1, "shard", List.of("--shardsvr")).get(0);
+                startReplicaSet(binary, 1, "shard", List.of("--shardsvr")).getFirst();
         MongoDbProcess router = start(binary.resolveSibling(ROUTER), List.of("--configdb=config/" + config.address()));
         router.run(new Document("addShard", "shard/" + shard.address()));
         return List.of(router, shard, config);
@@ -71,7 +71,7 @@ final class MongoDbProcess extends ServerProcess {
                 .toList();
         // By default, the loss of a primary is detected after 10 s.
         Document settings = new Document("electionTimeoutMillis", 2_000).append("heartbeatIntervalMillis", 500);
-        members.get(0)
+        members.getFirst()
                 .run(new Document(
                         "replSetInitiate",
                         new Document("_id", name).append("members", addresses).append("settings", settings)));

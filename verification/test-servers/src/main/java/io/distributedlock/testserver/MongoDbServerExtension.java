@@ -198,7 +198,7 @@ public final class MongoDbServerExtension extends ServerExtension {
             members = size == SHARDED
                     ? MongoDbProcess.startSharded(binary)
                     : List.of(MongoDbProcess.start(binary, options));
-            url = "mongodb://" + members.get(0).address();
+            url = "mongodb://" + members.getFirst().address();
         }
         flavour = "mongod %s on PATH at %s".formatted(Programs.version(binary, VERSION), url);
     }

@@ -59,7 +59,7 @@ public final class RedisClusterExtension extends RedisGroup {
                 addSlots(server, SLOTS * i / masters, SLOTS * (i + 1) / masters);
             }
             server.run("CLUSTER SET-CONFIG-EPOCH " + (i + 1));
-            server.run("CLUSTER MEET 127.0.0.1 " + servers.get(0).port());
+            server.run("CLUSTER MEET 127.0.0.1 " + servers.getFirst().port());
             ids.add(server.text("CLUSTER MYID"));
         }
         for (int i = masters; i < servers.size(); i++) {

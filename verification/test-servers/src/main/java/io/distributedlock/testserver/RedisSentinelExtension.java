@@ -140,7 +140,7 @@ public final class RedisSentinelExtension extends RedisGroup {
     private int requestFailoverFrom(int former) throws IOException {
         int present = primary(0);
         if (present == former) {
-            sentinels().get(0).run("SENTINEL FAILOVER main");
+            sentinels().getFirst().run("SENTINEL FAILOVER main");
         }
         return present;
     }
@@ -190,7 +190,7 @@ public final class RedisSentinelExtension extends RedisGroup {
                 "--repl-diskless-sync-delay 0"));
         if (!servers.isEmpty()) {
             options.addAll(List.of(
-                    "--replicaof", "127.0.0.1", Integer.toString(servers.get(0).port())));
+                    "--replicaof", "127.0.0.1", Integer.toString(servers.getFirst().port())));
         }
         return options;
     }
@@ -198,7 +198,7 @@ public final class RedisSentinelExtension extends RedisGroup {
     private List<String> sentinelOptions() {
         return List.of(
                 "--sentinel",
-                "--sentinel monitor main 127.0.0.1 " + servers.get(0).port() + " 2",
+                "--sentinel monitor main 127.0.0.1 " + servers.getFirst().port() + " 2",
                 "--sentinel auth-user main " + PEER,
                 "--sentinel auth-pass main secret",
                 "--sentinel down-after-milliseconds main 1000",

@@ -79,6 +79,6 @@ final class Ballot {
                                 nodes,
                                 failures.size(),
                                 failures.stream().map(Throwable::getMessage).collect(joining("; "))),
-                failures.get(0));
+                failures.getFirst());
     }
 }

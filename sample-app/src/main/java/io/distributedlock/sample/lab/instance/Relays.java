@@ -46,7 +46,7 @@ record Relays(List<Relay> all) implements Network {
 
     @Override
     public boolean isCut() {
-        return all.get(0).isCut();
+        return all.getFirst().isCut();
     }
 
     @Override

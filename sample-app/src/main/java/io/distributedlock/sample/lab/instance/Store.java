@@ -38,14 +38,14 @@ record Store(LockBackend backend, Network network, Runnable closeClient) impleme
         Relays relays = Relays.to(servers);
         if (store.backend().equals("mongodb")) {
             MongoClient client =
-                    MongoClients.create(relays.addresses("mongodb://").get(0) + "/?directConnection=true");
+                    MongoClients.create(relays.addresses("mongodb://").getFirst() + "/?directConnection=true");
             return new Store(
                     new MongoLockBackend(client, namespace, "test", "distributed_lock"), relays, client::close);
         }
         return new Store(
                 switch (store.backend()) {
                     case "redis" ->
-                        RedisLockBackend.builder(relays.redis(servers).get(0))
+                        RedisLockBackend.builder(relays.redis(servers).getFirst())
                                 .namespace(namespace)
                                 .build();
                     case "redis-quorum" ->

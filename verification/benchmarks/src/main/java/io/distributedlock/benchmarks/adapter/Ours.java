@@ -137,7 +137,7 @@ final class Ours implements LockKinds {
         public long acquire() {
             LeaseGroup taken = engine.acquireAll(requests);
             group = taken;
-            return taken.leases().get(0).fencingToken();
+            return taken.leases().getFirst().fencingToken();
         }
 
         @Override

@@ -50,7 +50,7 @@ public final class ChildMain {
         try (BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 List<String> words = List.of(line.split(" "));
-                out.println(execute(commands, words.get(0), words.subList(1, words.size())));
+                out.println(execute(commands, words.getFirst(), words.subList(1, words.size())));
                 out.flush();
             }
         }

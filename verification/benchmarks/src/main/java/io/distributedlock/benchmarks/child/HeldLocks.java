@@ -50,7 +50,7 @@ final class HeldLocks {
         OperatingSystemMXBean system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
         long cpu = system.getProcessCpuTime();
         long start = System.nanoTime();
-        Thread.sleep((long) (Double.parseDouble(arguments.get(0)) * 1000));
+        Thread.sleep((long) (Double.parseDouble(arguments.getFirst()) * 1000));
         return Double.toString((system.getProcessCpuTime() - cpu) / (double) (System.nanoTime() - start));
     }
 

@@ -72,7 +72,7 @@ final class Visitors {
     /** Tells all callers to finish, and waits for them. Argument: timeout in seconds. */
     String leave(List<String> arguments) throws InterruptedException {
         leaveSignal.countDown();
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(Long.parseLong(arguments.get(0)));
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(Long.parseLong(arguments.getFirst()));
         for (List<Visitor> visitors : all.values()) {
             for (Visitor visitor : visitors) {
                 visitor.gone.await(end - System.nanoTime(), TimeUnit.NANOSECONDS);
@@ -83,7 +83,7 @@ final class Visitors {
 
     /** Replies with the outcomes of an adapter's callers and their first failure. Argument: adapter. */
     String report(List<String> arguments) {
-        List<Visitor> visitors = all.getOrDefault(arguments.get(0), List.of());
+        List<Visitor> visitors = all.getOrDefault(arguments.getFirst(), List.of());
         String failure = visitors.stream()
                 .map(visitor -> visitor.failure)
                 .filter(each -> !each.isEmpty())

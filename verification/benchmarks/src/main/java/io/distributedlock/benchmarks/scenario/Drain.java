@@ -66,7 +66,7 @@ final class Drain {
     private final class WaiterGroup {
 
         private final HeapGuard guard;
-        private final Mutex holder = clients.get(0).mutex(name);
+        private final Mutex holder = clients.getFirst().mutex(name);
         private final int holderNumber = waiters + 1;
         private final AtomicInteger granted = new AtomicInteger();
         private final CountDownLatch ended = new CountDownLatch(waiters);

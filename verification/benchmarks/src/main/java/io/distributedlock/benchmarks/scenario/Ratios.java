@@ -34,7 +34,7 @@ final class Ratios {
             metrics.put(
                     Metric.PER_SECOND,
                     Statistics.of(slices.stream().map(Slice::perSecond).toList()));
-            if (withFairness && slices.get(0).grants().size() > 1) {
+            if (withFairness && slices.getFirst().grants().size() > 1) {
                 metrics.put(
                         Metric.FAIRNESS,
                         Statistics.of(slices.stream().map(Slice::fairness).toList()));

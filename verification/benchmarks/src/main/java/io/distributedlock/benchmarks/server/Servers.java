@@ -86,7 +86,7 @@ public final class Servers implements AutoCloseable {
                 running.push(etcd);
                 etcd.open();
                 versions.add(etcd.flavour());
-                yield etcd.urls().get(0).substring("http://".length());
+                yield etcd.urls().getFirst().substring("http://".length());
             }
             case POSTGRESQL -> {
                 PostgresServer postgres = PostgresServer.start();
@@ -101,7 +101,7 @@ public final class Servers implements AutoCloseable {
                 running.push(mongoDb);
                 mongoDb.open();
                 versions.add(mongoDb.flavour());
-                yield mongoDb.addresses().get(0);
+                yield mongoDb.addresses().getFirst();
             }
             default -> {
                 versions.add("ZooKeeper " + Version.getVersion());

@@ -21,7 +21,7 @@ final class FailingEtcd implements FailingStore {
 
     @Override
     public int port() {
-        String url = members.urls().get(0);
+        String url = members.urls().getFirst();
         return Integer.parseInt(url.substring(url.lastIndexOf(':') + 1));
     }
 

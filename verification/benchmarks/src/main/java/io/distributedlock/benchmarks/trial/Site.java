@@ -66,11 +66,11 @@ final class Site implements AutoCloseable {
 
     /** The instance that runs the holders. */
     Child first() {
-        return instances.get(0);
+        return instances.getFirst();
     }
 
     TcpProxy firstLink() {
-        return links.get(0);
+        return links.getFirst();
     }
 
     /** The instance that runs the competing callers. */

@@ -1,5 +1,8 @@
 package io.distributedlock.jpa.shop;
 
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.ClassFile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.distributedlock.autoconfigure.InMemoryLockAutoConfiguration;
@@ -41,16 +44,8 @@ class HibernateLinksTests {
 
         @Override
         protected byte[] transformIfNecessary(String name, byte[] bytes) {
-            ClassWriter changed = new ClassWriter(0);
-            ClassVisitor remover = new ClassVisitor(SpringAsmInfo.ASM_VERSION, changed) {
-                @Override
-                public MethodVisitor visitMethod(
-                        int access, String method, String type, String generic, String[] thrown) {
-                    return method.equals(METHOD) ? null : super.visitMethod(access, method, type, generic, thrown);
-                }
-            };
-            new ClassReader(bytes).accept(remover, 0);
-            return changed.toByteArray();
+            return ClassFile.of().transformClass(ClassFile.of().parse(bytes), ClassTransform.dropping(element ->
+                    element instanceof MethodModel method && method.methodName().equalsString(METHOD)));
         }
     }
 

@@ -158,8 +158,8 @@ public final class Storm implements AutoCloseable {
         require("Every call returns", () -> execute(Command.STOP));
         // The instances still run, so a leaked claim does not disappear with its session.
         require("Every lock is free", () -> {
-            instances.get(0).send(Command.ACQUIRE_EACH);
-            instances.get(0).await(Command.ACQUIRE_EACH);
+            instances.getFirst().send(Command.ACQUIRE_EACH);
+            instances.getFirst().await(Command.ACQUIRE_EACH);
         });
         require("No claim is left in the store", () -> awaitNone("leftovers", this::leftovers));
     }

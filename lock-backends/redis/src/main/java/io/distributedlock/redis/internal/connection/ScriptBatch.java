@@ -56,7 +56,7 @@ final class ScriptBatch extends CommandArgs<String, String> implements EvalComma
     private boolean fits(ScriptRequest<?> request) {
         return !request.isAcquire()
                 || acquires.isEmpty()
-                || request.acquireArguments().canShareBatchWith(acquires.get(0).acquireArguments());
+                || request.acquireArguments().canShareBatchWith(acquires.getFirst().acquireArguments());
     }
 
     void sendOn(RedisAsyncCommands<String, String> redis) {
@@ -139,7 +139,7 @@ final class ScriptBatch extends CommandArgs<String, String> implements EvalComma
 
     private CommandArgs<String, String> assembled(boolean withText) {
         if (releases.size() + acquires.size() == 1) {
-            return (acquires.isEmpty() ? releases : acquires).get(0).encoded(withText);
+            return (acquires.isEmpty() ? releases : acquires).getFirst().encoded(withText);
         }
         return Script.BATCH.encoded(withText, keys(), arguments());
     }
@@ -167,9 +167,9 @@ final class ScriptBatch extends CommandArgs<String, String> implements EvalComma
         List<String> all = new ArrayList<>();
         String releaseCount = Integer.toString(releases.size());
         if (acquires.isEmpty()) {
-            Collections.addAll(all, releases.get(0).releaseArguments().tokenRetention(), releaseCount, "", "", "");
+            Collections.addAll(all, releases.getFirst().releaseArguments().tokenRetention(), releaseCount, "", "", "");
         } else {
-            AcquireArguments shared = acquires.get(0).acquireArguments();
+            AcquireArguments shared = acquires.getFirst().acquireArguments();
             Collections.addAll(
                     all, shared.tokenRetention(), releaseCount, shared.lease(), shared.tokens(), shared.terms());
         }

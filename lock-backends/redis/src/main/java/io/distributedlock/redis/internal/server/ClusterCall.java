@@ -1,5 +1,6 @@
 package io.distributedlock.redis.internal.server;
 
+import java.util.concurrent.Future;
 import static java.util.function.Function.identity;
 
 import io.distributedlock.internal.store.Causes;
@@ -62,7 +63,7 @@ final class ClusterCall<T> {
     }
 
     private CompletableFuture<T> followed(RedisURI server, CompletableFuture<T> reply) {
-        if (reply.isDone() && !reply.isCompletedExceptionally()) {
+        if (reply.state() == Future.State.SUCCESS) {
             return reply;
         }
         return reply.handle((value, error) ->

@@ -1,5 +1,6 @@
 package io.distributedlock.redis.internal.server;
 
+import java.util.concurrent.Future;
 import io.distributedlock.LockMode;
 import io.distributedlock.internal.Durations;
 import io.distributedlock.redis.internal.connection.RedisTimeouts;
@@ -100,7 +101,7 @@ final class ReplicaAcks implements AutoCloseable {
         // One command per grant: in a Cluster, a command must not span several locks.
         List<CompletableFuture<Boolean>> held =
                 grants.stream().map(grant -> isHeld(redis, grant.grant)).toList();
-        String marker = keys.marker(grants.get(0).name());
+        String marker = keys.marker(grants.getFirst().name());
         CompletionStage<String> marked =
                 redis.eval(MARK, ScriptOutputType.STATUS, new String[] {marker}, Long.toString(MARKER_MILLIS));
         CompletionStage<Long> replicas = redis.waitForReplication(required, RedisTimeouts.ONE_OF_SEVERAL.toMillis());
@@ -142,7 +143,7 @@ final class ReplicaAcks implements AutoCloseable {
 
     /** The read was sent before WAIT on the same connection, so its reply has already arrived. */
     private static boolean isTrue(CompletableFuture<Boolean> held) {
-        return !held.isCompletedExceptionally() && held.getNow(false);
+        return held.state() == Future.State.SUCCESS && held.resultNow();
     }
 
     @Override

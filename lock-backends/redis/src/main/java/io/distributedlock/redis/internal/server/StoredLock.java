@@ -52,7 +52,7 @@ public final class StoredLock {
 
     private static LockInfo read(String name, List<Object> reply) {
         List<LockInfo.Holder> holders = new ArrayList<>();
-        for (Object holder : (List<?>) reply.get(0)) {
+        for (Object holder : (List<?>) reply.getFirst()) {
             addHolder(String.valueOf(holder), holders);
         }
         List<LockInfo.Waiter> waiters = new ArrayList<>();
