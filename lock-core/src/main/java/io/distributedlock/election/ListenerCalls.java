@@ -1,5 +1,6 @@
 package io.distributedlock.election;
 
+import io.distributedlock.internal.lease.EngineWiring.Detachable;
 import io.distributedlock.Lease;
 import io.distributedlock.internal.Durations;
 import io.distributedlock.internal.Exits;
@@ -100,6 +101,9 @@ final class ListenerCalls {
             return false;
         }
         running.isClosing = true;
+        if (running.leadership instanceof Detachable lease) {
+            lease.detach(); // the shutdown releases it, as it does the leases of the closing thread
+        }
         return true;
     }
 

@@ -252,6 +252,19 @@ class HandOverTests {
     }
 
     @Test
+    void revokedListenerThatStopsTheApplicationLeavesTheLockFree() {
+        old.onRevoked = () -> {
+            old.election.close();
+            old.locks.stop();
+        };
+        startBoth();
+
+        old.election.stepDown(ROLE);
+
+        until(() -> events.contains("next starts"));
+    }
+
+    @Test
     void hungListenerKeepsTheLockForAMinute() {
         ManualTime time = new ManualTime();
         old.onRevoked = mayReturn::await;

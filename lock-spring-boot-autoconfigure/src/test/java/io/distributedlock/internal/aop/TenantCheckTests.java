@@ -1,5 +1,6 @@
 package io.distributedlock.internal.aop;
 
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -72,6 +73,10 @@ class TenantCheckTests {
                 return key.get();
             }
         };
+        withRouter(bean, router, test);
+    }
+
+    private static <T> void withRouter(Class<T> bean, AbstractRoutingDataSource router, BiConsumer<T, ApplicationContext> test) {
         DataSource main = new DriverManagerDataSource("jdbc:h2:mem:MAIN");
         router.setDefaultTargetDataSource(main);
         router.setTargetDataSources(Map.of("main", main, "north", new DriverManagerDataSource("jdbc:h2:mem:NORTH")));
@@ -101,6 +106,26 @@ class TenantCheckTests {
 
             TENANT.remove();
             assertThat(orders.future().join()).isEqualTo("MAIN");
+        });
+    }
+
+    @Test
+    void routerThatWrapsEachChoiceIsChecked() {
+        AbstractRoutingDataSource router = new AbstractRoutingDataSource() {
+            @Override
+            protected Object determineCurrentLookupKey() {
+                return TENANT.get();
+            }
+
+            @Override
+            protected DataSource determineTargetDataSource() {
+                return new DelegatingDataSource(super.determineTargetDataSource());
+            }
+        };
+        withRouter(Orders.class, router, (orders, _) -> {
+            TENANT.set("north");
+
+            assertThatThrownBy(() -> orders.future().join()).hasMessageContaining("future() was not run");
         });
     }
 

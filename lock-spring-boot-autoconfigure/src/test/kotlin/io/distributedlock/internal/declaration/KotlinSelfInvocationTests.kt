@@ -55,6 +55,15 @@ class KotlinSelfInvocationTests {
         protected open suspend fun helper(id: Long) = payLater(id)
     }
 
+    open class ObjectInATypedField : Payments() {
+        private val step: Runnable = object : Runnable {
+            override fun run() = pay(1)
+        }
+
+        @DistributedLock("order:#{#id}")
+        open fun checkout(id: Long) = step.run()
+    }
+
     @ParameterizedTest
     @ValueSource(classes = [DefaultArgument::class, Lambda::class, ScopeFunction::class, Suspending::class])
     fun `a call without the lock is refused`(bean: Class<*>) {
@@ -65,7 +74,7 @@ class KotlinSelfInvocationTests {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = [Payments::class, SameLock::class, HelperOfANestedLambda::class])
+    @ValueSource(classes = [Payments::class, SameLock::class, HelperOfANestedLambda::class, ObjectInATypedField::class])
     fun `a correct bean starts`(bean: Class<*>) {
         Locking.application(bean).run { assertThat(it).hasNotFailed() }
     }
