@@ -32,12 +32,12 @@ jobs:
     timeout-minutes: 60
     steps:
       - run: apt-get -q update && apt-get -q install -y --no-install-recommends bzip2 ca-certificates curl git gpg gpg-agent procps unzip zip
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           # The full history, which includes the commit of the released version.
           fetch-depth: 0
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
@@ -67,7 +67,7 @@ jobs:
     container: debian:12
     timeout-minutes: 10
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: actions/download-artifact@v8
         with:
           pattern: test-reports-*

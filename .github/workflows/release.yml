@@ -15,8 +15,8 @@ jobs:
     timeout-minutes: 30
     environment: maven-central
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
