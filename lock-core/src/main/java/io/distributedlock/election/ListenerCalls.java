@@ -1,9 +1,9 @@
 package io.distributedlock.election;
 
-import io.distributedlock.internal.lease.EngineWiring.Detachable;
 import io.distributedlock.Lease;
 import io.distributedlock.internal.Durations;
 import io.distributedlock.internal.Exits;
+import io.distributedlock.internal.lease.EngineWiring.Detachable;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -72,7 +72,7 @@ final class ListenerCalls {
                     Durations.format(LONGEST_HAND_OVER));
             stopped.complete(false);
         });
-        enqueue(leadership, false).whenComplete((result, failure) -> {
+        enqueue(leadership, false).whenComplete((_, _) -> {
             interrupt.cancel(false);
             timeout.cancel(false);
             stopped.complete(true);
@@ -120,7 +120,7 @@ final class ListenerCalls {
     }
 
     private synchronized CompletableFuture<?> enqueue(Lease leadership, boolean isGranted) {
-        last = last.handleAsync((before, failure) -> run(new Call(leadership, isGranted)), threads);
+        last = last.handleAsync((_, _) -> run(new Call(leadership, isGranted)), threads);
         return last;
     }
 

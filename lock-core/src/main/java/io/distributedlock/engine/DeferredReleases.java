@@ -68,9 +68,9 @@ final class DeferredReleases {
         if (deferred > 0 || (!byName.isEmpty() && leasesOf(lease.name()).containsKey(lease))) {
             int open = lease.openHandles();
             long now = open == 0 ? 0 : clock.nanos(); // the lease has ended, so its time does not matter
-            byName.compute(lease.name(), (name, known) -> {
+            byName.compute(lease.name(), (_, known) -> {
                 Map<ActiveLease, Kept> leases = known == null ? new ConcurrentHashMap<>(2) : known;
-                Kept kept = leases.computeIfAbsent(lease, first -> new Kept(handle));
+                Kept kept = leases.computeIfAbsent(lease, _ -> new Kept(handle));
                 kept.nanos = kept.nanosAt(now);
                 kept.updated = now;
                 kept.handles += deferred;

@@ -64,7 +64,7 @@ final class PauseDetector {
     private void schedule() {
         try {
             timer.schedule(this::tick, TICK_NANOS, NANOSECONDS);
-        } catch (RejectedExecutionException shutDown) {
+        } catch (RejectedExecutionException _) { // shut down
             lastTick = null;
         }
     }

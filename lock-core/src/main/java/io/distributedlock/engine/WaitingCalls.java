@@ -63,7 +63,7 @@ final class WaitingCalls {
     void leave(String name, int locks) {
         waiting.addAndGet(-locks);
         if (!fromReserve.isEmpty()) {
-            fromReserve.computeIfPresent(name, (same, calls) -> calls == 1 ? null : calls - 1);
+            fromReserve.computeIfPresent(name, (_, calls) -> calls == 1 ? null : calls - 1);
         }
     }
 

@@ -66,7 +66,7 @@ public final class Blocking {
                     Duration left = timeout == null ? null : timeout.minusNanos(Environment.SYSTEM.nanoTime() - began);
                     // A pool that is stopping reports an interrupt each time.
                     return interrupted ? park(end, left) : await(end, left);
-                } catch (InterruptedException e) {
+                } catch (InterruptedException _) {
                     interrupted = true;
                 }
             }
@@ -93,7 +93,7 @@ public final class Blocking {
                 }
             });
             return end.getCount() == 0;
-        } catch (RejectedExecutionException noSpareThread) {
+        } catch (RejectedExecutionException _) { // no spare thread
             return park(end, timeout);
         }
     }
@@ -108,7 +108,7 @@ public final class Blocking {
 
     private static CountDownLatch endOf(CompletableFuture<?> future) {
         CountDownLatch end = new CountDownLatch(1);
-        Object _ = future.whenComplete((value, failure) -> end.countDown());
+        Object _ = future.whenComplete((_, _) -> end.countDown());
         return end;
     }
 }

@@ -66,7 +66,7 @@ public final class Bulkhead {
             if (reply.isDone()) {
                 permits.release();
             } else {
-                reply.whenComplete((value, failure) -> {
+                reply.whenComplete((_, _) -> {
                     permits.release();
                     sendWaiting();
                 });

@@ -43,7 +43,7 @@ public final class CallbackExecutor implements Executor {
         if (tryBecomeWorker()) {
             try {
                 threads.execute(this::runAll);
-            } catch (OutOfMemoryError noMoreThreads) {
+            } catch (OutOfMemoryError _) {
                 hasWorker.set(false); // the next thread that finishes its callback continues
             }
         }

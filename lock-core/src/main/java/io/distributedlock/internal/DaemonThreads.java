@@ -27,7 +27,7 @@ public final class DaemonThreads {
         if (task != null) {
             try {
                 task.join(AWAIT_MILLIS);
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         }

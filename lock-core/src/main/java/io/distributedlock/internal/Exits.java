@@ -34,7 +34,7 @@ public final class Exits {
         try {
             Runtime.getRuntime().removeShutdownHook(Thread.currentThread()); // it is none while the JVM runs
             return false;
-        } catch (IllegalStateException hooksAreRunning) {
+        } catch (IllegalStateException _) { // hooks are running
             return true;
         }
     }

@@ -120,7 +120,7 @@ public record PlainSql(String name, @Nullable String detectedAs, String clock, i
             try (ResultSet none = statement.executeQuery("select * from " + table + " where 1 = 0")) {
                 return none.findColumn("lock_version") > 0;
             }
-        } catch (SQLException noSuchTableOrColumn) {
+        } catch (SQLException _) { // no such table or column
             return false;
         }
     }

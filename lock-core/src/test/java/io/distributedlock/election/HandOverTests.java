@@ -79,7 +79,7 @@ class HandOverTests {
         private void run(Action action) {
             try {
                 action.run();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 events.add(name + " is interrupted");
             }
         }

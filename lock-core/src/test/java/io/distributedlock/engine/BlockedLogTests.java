@@ -79,7 +79,7 @@ class BlockedLogTests extends EngineFixture {
 
     @Test
     void leakedLease() {
-        try (Lease lease = locks.acquire(order)) {
+        try (Lease _ = locks.acquire(order)) {
             time.pass(ofMinutes(3));
 
             assertRenewalsContinueDespite("may have leaked");
@@ -88,7 +88,7 @@ class BlockedLogTests extends EngineFixture {
 
     @Test
     void stuckHolder() {
-        try (Lease lease = other.acquire(order.maxHoldTime(ofMinutes(60)))) {
+        try (Lease _ = other.acquire(order.maxHoldTime(ofMinutes(60)))) {
             for (int call = 0; call < 3; call++) {
                 CompletableFuture<Lease> waiting = locks.acquireAsync(order.waitTime(ofSeconds(5)));
                 time.pass(ofMinutes(1));
@@ -102,7 +102,7 @@ class BlockedLogTests extends EngineFixture {
     @Test
     void shortenedLease() {
         backend.session = ofSeconds(20);
-        try (Lease lease = locks.acquire(order.leaseTime(ofSeconds(30)))) {
+        try (Lease _ = locks.acquire(order.leaseTime(ofSeconds(30)))) {
             assertRenewalsContinueDespite("has a lease of 20s instead of 30s");
         }
     }

@@ -92,7 +92,7 @@ class CallEndTests extends EngineFixture {
                 .isZero();
         // Probes repeat until the store recovers.
         backend.line = Line.UP;
-        backend.onAcquire = claim -> {};
+        backend.onAcquire = _ -> {};
     }
 
     // --- granted
@@ -161,7 +161,7 @@ class CallEndTests extends EngineFixture {
         LockCall rival = other.startCall(List.of(order));
         rivals.addAll(rival.granted().join().leases());
         CompletableFuture<LeaseGroup> rivalWaits;
-        try (LockCall.Scope scope = rival.enter()) {
+        try (LockCall.Scope _ = rival.enter()) {
             rivalWaits = other.startCall(List.of(first)).granted();
         }
         time.pass(ofSeconds(1));
@@ -224,7 +224,7 @@ class CallEndTests extends EngineFixture {
     @ParameterizedTest
     @EnumSource
     void backendThrows(Api api) {
-        backend.onAcquire = claim -> {
+        backend.onAcquire = _ -> {
             throw new IllegalStateException("The client is closed");
         };
         Call call = new Call(api, WAIT_TIME);
@@ -391,7 +391,7 @@ class CallEndTests extends EngineFixture {
                 case ACQUIRE_ASYNC -> locks.acquireAsync(one).thenAccept(Lease::close);
                 case ACQUIRE_ALL -> blocking(() -> locks.acquireAll(all).close());
                 case START_CALL -> {
-                    try (LockCall.Scope scope = enterOuter()) {
+                    try (LockCall.Scope _ = enterOuter()) {
                         yield locks.startCall(all).granted().thenAccept(LeaseGroup::close);
                     }
                 }
@@ -405,7 +405,7 @@ class CallEndTests extends EngineFixture {
         private CompletableFuture<Void> blocking(Runnable call) {
             CompletableFuture<Void> ended = CompletableFuture.runAsync(
                     () -> {
-                        try (LockCall.Scope scope = enterOuter()) {
+                        try (LockCall.Scope _ = enterOuter()) {
                             call.run();
                         }
                     },
@@ -448,7 +448,7 @@ class CallEndTests extends EngineFixture {
         }
 
         void failsWith(Class<? extends RuntimeException> expected) {
-            assertThat(result.handle((none, failure) -> failure == null ? null : Causes.unwrap(failure)))
+            assertThat(result.handle((_, failure) -> failure == null ? null : Causes.unwrap(failure)))
                     .succeedsWithin(longestWait())
                     .isInstanceOf(expected);
         }

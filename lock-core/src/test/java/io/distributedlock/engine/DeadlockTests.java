@@ -41,7 +41,7 @@ class DeadlockTests extends EngineFixture {
         }
 
         CompletableFuture<LeaseGroup> takes(LockRequest... more) {
-            try (LockCall.Scope scope = call.enter()) {
+            try (LockCall.Scope _ = call.enter()) {
                 return engine.startCall(List.of(more)).granted();
             }
         }
@@ -158,7 +158,7 @@ class DeadlockTests extends EngineFixture {
 
     @Test
     void failedDeadlockSearchIsRetried() {
-        backend.inspecting = reply -> CompletableFuture.failedFuture(new IllegalStateException("Connection refused"));
+        backend.inspecting = _ -> CompletableFuture.failedFuture(new IllegalStateException("Connection refused"));
         Call two = Call.with(other, want("b"));
         Call one = Call.with(engine, want("a"));
         CompletableFuture<LeaseGroup> first = two.takes(want("a"));
@@ -180,7 +180,7 @@ class DeadlockTests extends EngineFixture {
     @Test
     void cycleThatEndsDuringTheSearchFailsNoCall() {
         CompletableFuture<Void> slowReply = new CompletableFuture<>();
-        backend.inspecting = reply -> reply.thenCombine(slowReply, (lock, arrived) -> lock);
+        backend.inspecting = reply -> reply.thenCombine(slowReply, (lock, _) -> lock);
         Call two = Call.with(other, want("b"));
         Call one = Call.with(engine, want("a"));
         CompletableFuture<LeaseGroup> first = two.takes(want("a"));

@@ -15,8 +15,8 @@ class ErrorWhileWaitingTests extends EngineFixture {
 
     @BeforeEach
     void failTheNextRequest() {
-        backend.onAcquire = claim -> {
-            backend.onAcquire = next -> {};
+        backend.onAcquire = _ -> {
+            backend.onAcquire = _ -> {};
             throw error;
         };
     }

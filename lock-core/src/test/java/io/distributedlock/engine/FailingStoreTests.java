@@ -48,7 +48,7 @@ class FailingStoreTests extends EngineFixture {
 
     @Test
     void ownUnconfirmedGrantDoesNotCountAsAnotherHolder() {
-        backend.inspecting = lostReply -> store.inspect("order:42");
+        backend.inspecting = _ -> store.inspect("order:42");
         backend.line = Line.REPLIES_LOST;
         CompletableFuture<Lease> acquiring = engine.acquireAsync(order.waitTime(ofSeconds(2)));
         time.pass(ofSeconds(3));

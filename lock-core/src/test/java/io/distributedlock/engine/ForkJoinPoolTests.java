@@ -74,13 +74,13 @@ class ForkJoinPoolTests {
 
     private LockBackend delaying() {
         return (LockBackend) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {LockBackend.class}, (proxy, method, arguments) -> {
+                getClass().getClassLoader(), new Class<?>[] {LockBackend.class}, (_, method, arguments) -> {
                     Object reply = method.invoke(store, arguments);
                     if (!method.getName().equals(delayed.get())) {
                         return reply;
                     }
                     requested.set(true);
-                    return mayReply.thenCompose(open -> (CompletableFuture<?>) reply);
+                    return mayReply.thenCompose(_ -> (CompletableFuture<?>) reply);
                 });
     }
 

@@ -51,7 +51,7 @@ class GrantTests {
     @Test
     void callerGetsItsGrantBeforeATimerIsSet() {
         Lease elsewhere = other.acquire(order);
-        CompletableFuture<Lease> here = waiting(order, lease -> {});
+        CompletableFuture<Lease> here = waiting(order, _ -> {});
         CompletableFuture<Lease> next = engine.acquireAsync(order);
 
         release(elsewhere);
@@ -67,7 +67,7 @@ class GrantTests {
     @Test
     void nextCallerGetsItsGrantBeforeATimerIsSet() {
         Lease first = engine.acquire(order);
-        CompletableFuture<Lease> here = waiting(order, lease -> {});
+        CompletableFuture<Lease> here = waiting(order, _ -> {});
 
         release(first);
 

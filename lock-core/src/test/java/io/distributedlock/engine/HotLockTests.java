@@ -41,7 +41,7 @@ class HotLockTests {
         calls.leave("hot", 1);
         assertThat(admitAll("hot")).isOne();
 
-        IntStream.range(0, admitted).forEach(i -> calls.leave("hot", 1));
+        IntStream.range(0, admitted).forEach(_ -> calls.leave("hot", 1));
 
         assertThat(admitAll("hot")).isEqualTo(admitted);
     }

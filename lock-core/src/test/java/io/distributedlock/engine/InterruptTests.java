@@ -35,7 +35,7 @@ class InterruptTests {
         Thread waiting = new Thread(() -> {
             try {
                 engine.acquire(request);
-            } catch (LockInterruptedException e) {
+            } catch (LockInterruptedException _) {
                 flag.complete(Thread.currentThread().isInterrupted());
             }
         });

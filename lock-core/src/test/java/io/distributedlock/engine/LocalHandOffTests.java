@@ -20,7 +20,7 @@ class LocalHandOffTests extends EngineFixture {
 
     private List<CompletableFuture<Lease>> waiting(LockEngine where, int callers) {
         return IntStream.range(0, callers)
-                .mapToObj(i -> where.acquireAsync(order))
+                .mapToObj(_ -> where.acquireAsync(order))
                 .toList();
     }
 
@@ -256,7 +256,7 @@ class LocalHandOffTests extends EngineFixture {
     @Test
     void nextCallerLosesTheLeaseWhenTheStoreDeniesIt() {
         CompletableFuture<List<Renewal>> reply = new CompletableFuture<>();
-        backend.renewing = real -> reply;
+        backend.renewing = _ -> reply;
         try (LockEngine slow =
                 LockEngine.builder(backend).localHandOffTime(ofSeconds(30)).build(time.threads(), time.clock())) {
             Lease first = slow.acquire(order);

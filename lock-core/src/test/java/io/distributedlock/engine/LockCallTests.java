@@ -28,7 +28,7 @@ class LockCallTests extends EngineFixture {
         LockCall call = engine.startCall(List.of(order));
         try (LeaseGroup group = call.granted().join()) {
             assertThat(engine.current("order:42")).isEmpty();
-            try (LockCall.Scope scope = call.enter()) {
+            try (LockCall.Scope _ = call.enter()) {
                 assertThat(engine.current("order:42"))
                         .containsSame(group.leases().get(0));
                 assertThat(engine.current()).containsSame(group.leases().get(0));
@@ -45,7 +45,7 @@ class LockCallTests extends EngineFixture {
         LockCall call = engine.startCall(List.of(order));
         LeaseGroup group = call.granted().join();
         Lease inner;
-        try (LockCall.Scope scope = call.enter()) {
+        try (LockCall.Scope _ = call.enter()) {
             inner = engine.acquire(atOnce);
             assertThat(inner.fencingToken()).isEqualTo(group.leases().get(0).fencingToken());
             assertThat(engine.startCall(List.of(atOnce)).granted()).isCompletedWithValueMatching(leases -> {
@@ -77,7 +77,7 @@ class LockCallTests extends EngineFixture {
         try (LeaseGroup group = call.granted().join();
                 Lease own = engine.acquire(LockRequest.of("own"));
                 LockCall.Scope scope = call.enter()) {
-            try (LockCall.Scope outside = scope.leave()) {
+            try (LockCall.Scope _ = scope.leave()) {
                 assertThat(engine.current("order:42")).isEmpty();
                 assertThat(engine.current("own")).containsSame(own);
             }
@@ -90,9 +90,9 @@ class LockCallTests extends EngineFixture {
     void threadsOfACallDoNotShareTheLocksTheyTake() {
         LockCall call = engine.startCall(List.of(LockRequest.of("another")));
         try (LeaseGroup group = call.granted().join();
-                LockCall.Scope one = call.enter();
+                LockCall.Scope _ = call.enter();
                 Lease taken = engine.acquire(order)) {
-            try (LockCall.Scope two = call.enter()) { // as another thread would
+            try (LockCall.Scope _ = call.enter()) { // as another thread would
                 assertThat(engine.current("another"))
                         .containsSame(group.leases().get(0));
                 assertThat(engine.current("order:42")).isEmpty();
@@ -119,12 +119,12 @@ class LockCallTests extends EngineFixture {
     void callDoesNotReenterLocksThatItsStarterHasClosed() {
         LockCall call;
         LeaseGroup another;
-        try (Lease outer = engine.acquire(order)) {
+        try (Lease _ = engine.acquire(order)) {
             call = engine.startCall(List.of(LockRequest.of("another")));
             another = engine.startCall(List.of(order)).granted().join(); // keeps the lease itself open
         }
-        try (LeaseGroup group = call.granted().join();
-                LockCall.Scope scope = call.enter()) {
+        try (LeaseGroup _ = call.granted().join();
+                LockCall.Scope _ = call.enter()) {
             assertThat(engine.current("order:42")).isEmpty();
             assertThat(engine.tryAcquire(atOnce)).isEmpty();
         }
@@ -134,9 +134,9 @@ class LockCallTests extends EngineFixture {
     @Test
     void callDoesNotHaveLocksThatItsStarterTakesLater() {
         LockCall call = engine.startCall(List.of(LockRequest.of("another")));
-        try (Lease later = engine.acquire(order);
-                LeaseGroup group = call.granted().join();
-                LockCall.Scope scope = call.enter()) {
+        try (Lease _ = engine.acquire(order);
+                LeaseGroup _ = call.granted().join();
+                LockCall.Scope _ = call.enter()) {
             assertThat(engine.current("order:42")).isEmpty();
             assertThat(engine.tryAcquire(atOnce)).isEmpty();
         }

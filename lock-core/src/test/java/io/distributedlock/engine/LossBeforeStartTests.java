@@ -109,7 +109,7 @@ class LossBeforeStartTests extends EngineFixture {
     @Test
     void groupFailsIfItHasLostALockThatItReentered() {
         Lease busy = other.acquireAsync(b).join();
-        try (Lease outer = listened.acquire(a)) {
+        try (Lease _ = listened.acquire(a)) {
             CompletableFuture<LeaseGroup> granted = start(a, b);
             listened.forceRelease("a");
 

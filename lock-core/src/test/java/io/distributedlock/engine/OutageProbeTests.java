@@ -39,7 +39,7 @@ class OutageProbeTests extends EngineFixture {
     @AfterEach
     void recover() {
         backend.line = Line.UP;
-        backend.onAcquire = claim -> {};
+        backend.onAcquire = _ -> {};
         backend.delay(time, ZERO);
         time.pass(ofMinutes(2));
     }
@@ -56,7 +56,7 @@ class OutageProbeTests extends EngineFixture {
 
     private static Throwable failureOf(CompletableFuture<?> call) {
         assertThat(call).isCompletedExceptionally();
-        return Causes.unwrap(call.handle((lease, failure) -> failure).join());
+        return Causes.unwrap(call.handle((_, failure) -> failure).join());
     }
 
     private static boolean isOutage(CompletableFuture<?> call) {
@@ -95,7 +95,7 @@ class OutageProbeTests extends EngineFixture {
     @Test
     void healthyStoreGetsNoProbes() {
         call(order);
-        try (Lease held = other.acquire(order)) {
+        try (Lease _ = other.acquire(order)) {
             call(order);
             call(order.waitTime(ZERO));
             time.pass(ofSeconds(10));
@@ -107,7 +107,7 @@ class OutageProbeTests extends EngineFixture {
     @ParameterizedTest
     @ValueSource(ints = {1_300, 4_000, 20_000})
     void waitThatEndsBehindAHolderDuringAPauseIsContention(int pauseMillis) {
-        try (Lease held = other.acquire(order.leaseTime(ofMinutes(5)))) {
+        try (Lease _ = other.acquire(order.leaseTime(ofMinutes(5)))) {
             backend.delay(time, ofMillis(1));
             CompletableFuture<Lease> call = run(order);
             time.pass(ofMillis(3_800));
@@ -122,7 +122,7 @@ class OutageProbeTests extends EngineFixture {
 
     @Test
     void requestsThatFailBecauseOfAPauseAreNoOutage() {
-        try (Lease held = other.acquire(order.leaseTime(ofMinutes(5)))) {
+        try (Lease _ = other.acquire(order.leaseTime(ofMinutes(5)))) {
             backend.line = Line.DOWN; // the client's timeouts elapse during the pause
             CompletableFuture<Lease> call = run(order);
             time.pass(ofMillis(100));
@@ -228,7 +228,7 @@ class OutageProbeTests extends EngineFixture {
     void callThatHasSeenAHolderGoesOnOnlyAfterALeaseTime(int seconds, boolean goesOn) {
         Lease held = other.acquireAsync(order.leaseTime(ofMinutes(1))).join();
         backend.line = Line.DOWN;
-        backend.inspecting = failed -> store.inspect(order.name());
+        backend.inspecting = _ -> store.inspect(order.name());
         CompletableFuture<Lease> call = run(order.waitTime(ofSeconds(seconds)));
 
         time.pass(ofSeconds(seconds));
@@ -283,11 +283,11 @@ class OutageProbeTests extends EngineFixture {
     @Test
     void verdictExpiresIfAnErrorHasEndedTheProbes() {
         knownOutage(Line.DOWN);
-        backend.isQueued = name -> {
+        backend.isQueued = _ -> {
             throw new OutOfMemoryError("planted");
         };
         time.pass(ofSeconds(4));
-        backend.isQueued = name -> false;
+        backend.isQueued = _ -> false;
         backend.line = Line.UP;
         assertThat(isOutage(run(order))).isTrue();
 

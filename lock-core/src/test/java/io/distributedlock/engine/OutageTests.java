@@ -78,7 +78,7 @@ class OutageTests extends EngineFixture {
     private static LockBackendException failureOf(CompletableFuture<?> call) {
         assertThat(call).isCompletedExceptionally();
         return (LockBackendException)
-                Causes.unwrap(call.handle((lease, failure) -> failure).join());
+                Causes.unwrap(call.handle((_, failure) -> failure).join());
     }
 
     @ParameterizedTest
@@ -119,7 +119,7 @@ class OutageTests extends EngineFixture {
     @Test
     void grantFromBeforeTheOutageDoesNotEndItWhenItsRenewalFails() {
         CompletableFuture<List<Renewal>> renewal = new CompletableFuture<>();
-        backend.renewing = reply -> renewal;
+        backend.renewing = _ -> renewal;
         backend.delay(time, ofSeconds(10));
         call(order.waitTime(ofMinutes(1)));
         backend.delay(time, Duration.ZERO);
@@ -201,7 +201,7 @@ class OutageTests extends EngineFixture {
     @Test
     void jobsAndCallsThatHoldALockKeepWaiting() {
 
-        try (Lease outer = engine.acquire(order.leaseTime(ofMinutes(5)))) {
+        try (Lease _ = engine.acquire(order.leaseTime(ofMinutes(5)))) {
             traffic(Line.DOWN, 12);
             refusal();
 
@@ -245,7 +245,7 @@ class OutageTests extends EngineFixture {
 
     @Test
     void lookupFromBeforeTheOutageDoesNotEndIt() {
-        try (Lease held = other.acquireAsync(order.leaseTime(ofMinutes(5))).join()) {
+        try (Lease _ = other.acquireAsync(order.leaseTime(ofMinutes(5))).join()) {
             backend.line = Line.UNRESPONSIVE;
             call(order.waitTime(ofSeconds(10)));
             backend.line = Line.UP;
@@ -261,7 +261,7 @@ class OutageTests extends EngineFixture {
     /** Seed 10012019 of the simulation. */
     @Test
     void lookupBetweenTwoFailuresDoesNotEndTheOutage() {
-        try (Lease held = other.acquireAsync(order.leaseTime(ofMinutes(5))).join()) {
+        try (Lease _ = other.acquireAsync(order.leaseTime(ofMinutes(5))).join()) {
             backend.line = Line.UNRESPONSIVE;
             call(order.waitTime(ofMillis(20_100))); // its lookup falls between two attempts of the probe
             traffic(Line.DOWN, 18);
@@ -277,7 +277,7 @@ class OutageTests extends EngineFixture {
     /** Seed 11007992 of the simulation. */
     @Test
     void outageThatBeginsRightAfterALookupCountsFromItsFirstCall() {
-        try (Lease held = other.acquireAsync(order.leaseTime(ofMinutes(5))).join()) {
+        try (Lease _ = other.acquireAsync(order.leaseTime(ofMinutes(5))).join()) {
             backend.line = Line.UNRESPONSIVE;
             call(order.waitTime(ofSeconds(10)));
             traffic(Line.DOWN, 1);
@@ -320,7 +320,7 @@ class OutageTests extends EngineFixture {
         time.pass(ofSeconds(1));
         backend.delay(time, ofMillis(20));
 
-        IntStream.range(0, 100).forEach(i -> call());
+        IntStream.range(0, 100).forEach(_ -> call());
         time.pass(ofSeconds(1));
 
         assertThat(calls).allMatch(call -> call.isDone() && !call.isCompletedExceptionally());

@@ -37,8 +37,8 @@ class RecoveryTests extends EngineFixture {
 
     @Test
     void allLeasesAreRenewedAtOnce() {
-        try (Lease first = engine.acquire(order);
-                Lease second = engine.acquire(LockRequest.of("other").leaseTime(ofMinutes(10)))) {
+        try (Lease _ = engine.acquire(order);
+                Lease _ = engine.acquire(LockRequest.of("other").leaseTime(ofMinutes(10)))) {
             backend.lossListener.accept(ZERO);
             time.pass(ofMillis(1));
 
@@ -102,7 +102,7 @@ class RecoveryTests extends EngineFixture {
 
     @Test
     void lockThatThisInstanceHoldsIsContendedAndReenteredInThePause() {
-        try (Lease held = engine.acquire(order)) {
+        try (Lease _ = engine.acquire(order)) {
             backend.pause(time, PAUSE);
 
             CompletableFuture<Lease> rival = engine.acquireAsync(order.waitTime(ZERO));
@@ -123,7 +123,7 @@ class RecoveryTests extends EngineFixture {
         assertThat(reader).isCompleted();
         List.of(firstReader, reader).forEach(call -> call.join().close());
 
-        try (Lease job = CallOptions.JOB.applyTo(() -> engine.acquire(LockRequest.of("job")))) {
+        try (Lease _ = CallOptions.JOB.applyTo(() -> engine.acquire(LockRequest.of("job")))) {
             backend.pause(time, PAUSE);
             CompletableFuture<LeaseGroup> item =
                     engine.startCall(List.of(order.waitTime(ZERO))).granted();
@@ -142,7 +142,7 @@ class RecoveryTests extends EngineFixture {
 
     @Test
     void callWithoutAWaitTimeIsRefusedAfterThePause() {
-        try (Lease held = other.acquire(order)) {
+        try (Lease _ = other.acquire(order)) {
             backend.pause(time, PAUSE);
 
             CompletableFuture<Lease> call = call(order.waitTime(ZERO));
@@ -213,7 +213,7 @@ class RecoveryTests extends EngineFixture {
 
     @Test
     void pauseOfAnotherShardExtendsNoWait() {
-        try (Lease held = other.acquire(order)) {
+        try (Lease _ = other.acquire(order)) {
             backend.lossListener.accept(PAUSE);
 
             CompletableFuture<Lease> call = call(order);

@@ -55,7 +55,7 @@ class RenewalTests extends EngineFixture {
                 List.of(new Renewal.Unknown(new IllegalStateException("one server is down")), replies.get(1)));
         time.pass(ofMillis(5_100));
         assertThat(backend.renewals.get(0)).hasSize(2);
-        backend.renewing = real -> CompletableFuture.failedFuture(new IllegalStateException("all servers are down"));
+        backend.renewing = _ -> CompletableFuture.failedFuture(new IllegalStateException("all servers are down"));
         time.pass(ofSeconds(10));
         assertThat(unconfirmed.isHeld()).isFalse();
         assertThat(renewed.isHeld()).isTrue();
@@ -66,8 +66,8 @@ class RenewalTests extends EngineFixture {
     @Test
     void unknownRenewalIsRetried() {
         Lease lease = engine.acquireAsync(order).join();
-        backend.renewing = real -> real.thenApply(
-                replies -> List.of(new Renewal.Unknown(new IllegalStateException("one server is down"))));
+        backend.renewing = real ->
+                real.thenApply(_ -> List.of(new Renewal.Unknown(new IllegalStateException("one server is down"))));
         time.pass(ofMillis(5_100));
         backend.renewing = real -> real;
         time.pass(ofSeconds(12));
@@ -81,7 +81,7 @@ class RenewalTests extends EngineFixture {
         backend.line = SwitchableBackend.Line.DOWN;
         time.pass(ofSeconds(8));
         RuntimeException last = new IllegalStateException("keys must in same slot");
-        backend.renewing = real -> CompletableFuture.failedFuture(last);
+        backend.renewing = _ -> CompletableFuture.failedFuture(last);
         backend.line = SwitchableBackend.Line.UP;
 
         time.pass(ofSeconds(6));
@@ -138,7 +138,7 @@ class RenewalTests extends EngineFixture {
     void lossThatOneReaderFindsEndsTheOtherLeasesOfItsGrant() {
         Lease writer = other.acquireAsync(order).join();
         List<CompletableFuture<Lease>> waiting = IntStream.range(0, 3)
-                .mapToObj(i -> engine.acquireAsync(order.shared()))
+                .mapToObj(_ -> engine.acquireAsync(order.shared()))
                 .toList();
         writer.close();
         List<Lease> readers = waiting.stream().map(CompletableFuture::join).toList();

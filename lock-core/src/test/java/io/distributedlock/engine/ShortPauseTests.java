@@ -36,7 +36,7 @@ class ShortPauseTests extends EngineFixture {
 
     @Test
     void grantThatArrivesLateIsNotUsedIfTheStoreDeniesIt() {
-        backend.renewing = real -> CompletableFuture.completedFuture(List.of(new Renewal.NotHeld()));
+        backend.renewing = _ -> CompletableFuture.completedFuture(List.of(new Renewal.NotHeld()));
         CompletableFuture<Lease> late = acquireWithReplyAfter(ofSeconds(10));
         assertThat(late).isNotDone();
         backend.renewing = real -> real;
@@ -46,7 +46,7 @@ class ShortPauseTests extends EngineFixture {
 
     @Test
     void grantThatArrivesLateIsUsedIfItsRenewalFails() {
-        backend.renewing = real -> CompletableFuture.failedFuture(new IllegalStateException("no reply"));
+        backend.renewing = _ -> CompletableFuture.failedFuture(new IllegalStateException("no reply"));
         try (Lease lease = acquireWithReplyAfter(ofSeconds(10)).getNow(null)) {
             assertThat(lease.remaining()).isEqualTo(ofMillis(3_500));
         }

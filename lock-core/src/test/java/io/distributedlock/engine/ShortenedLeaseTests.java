@@ -61,7 +61,7 @@ class ShortenedLeaseTests extends EngineFixture {
     void leaseTimeOfTheEngineIsLogged() {
         try (LockEngine longer =
                         LockEngine.builder(backend).leaseTime(ofSeconds(60)).build(time.threads(), time.clock());
-                Lease lease = longer.acquire(LockRequest.of("report"))) {
+                Lease _ = longer.acquire(LockRequest.of("report"))) {
             time.pass(ofSeconds(5));
         }
         assertThat(log.list).anyMatch(event -> event.getFormattedMessage().contains("6s instead of 1m"));

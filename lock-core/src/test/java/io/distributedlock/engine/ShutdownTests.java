@@ -117,7 +117,7 @@ class ShutdownTests extends EngineFixture {
         try {
             engine.tryAcquire(LockRequest.of("probe")).ifPresent(Lease::close);
             return false;
-        } catch (LockBackendException shutDown) {
+        } catch (LockBackendException _) {
             return true;
         }
     }
@@ -155,7 +155,7 @@ class ShutdownTests extends EngineFixture {
     void onlyTheLocksOfWorkThatGoesOnStayTakenForALease() throws Exception {
         CompletableFuture<Boolean> mayEnd = new CompletableFuture<>();
         Thread worker = Thread.ofPlatform().start(() -> {
-            try (Lease lease = stopped.acquire(order)) {
+            try (Lease _ = stopped.acquire(order)) {
                 mayEnd.join();
             }
         });
@@ -171,7 +171,7 @@ class ShutdownTests extends EngineFixture {
         Predicate<String> isTaken = name ->
                 other.tryAcquire(LockRequest.of(name)).map(Lease::release).isEmpty();
 
-        try (Lease own = stopped.acquire(LockRequest.of("own"))) {
+        try (Lease _ = stopped.acquire(LockRequest.of("own"))) {
             stopped.close();
         }
 

@@ -125,7 +125,7 @@ class StuckHolderTests extends EngineFixture {
     @Test
     void nextStuckHolderIsReportedAgain() {
         for (int i = 0; i < 2; i++) {
-            try (Lease stuck = hold(other)) {
+            try (Lease _ = hold(other)) {
                 callersTimeOutFor(70, stock);
             }
         }
@@ -136,7 +136,7 @@ class StuckHolderTests extends EngineFixture {
     @ParameterizedTest
     @ValueSource(ints = {15, 45})
     void holderIsReportedAfterAMinute(int leaseSeconds) {
-        try (Lease stuck = hold(other)) {
+        try (Lease _ = hold(other)) {
             callersTimeOutFor(55, stock.leaseTime(ofSeconds(leaseSeconds)));
             assertThat(log.lines()).isEmpty();
 
@@ -147,7 +147,7 @@ class StuckHolderTests extends EngineFixture {
 
     @Test
     void jobsAndLeadersRaiseNoAlarm() {
-        try (Lease job = holdAsJob(engine)) {
+        try (Lease _ = holdAsJob(engine)) {
             callersTimeOutFor(300, stock);
 
             assertThat(log.lines()).isEmpty();
@@ -157,7 +157,7 @@ class StuckHolderTests extends EngineFixture {
 
     @Test
     void jobOfAnotherInstanceRaisesNoAlarm() {
-        try (Lease job = holdAsJob(other)) {
+        try (Lease _ = holdAsJob(other)) {
             callersTimeOutFor(300, stock);
 
             assertThat(log.lines()).isEmpty();
@@ -173,9 +173,9 @@ class StuckHolderTests extends EngineFixture {
 
     @Test
     void oldestLeaseAndItsThreadAreKnown() {
-        try (Lease stuck = engine.acquire(stock)) {
+        try (Lease _ = engine.acquire(stock)) {
             time.pass(ofSeconds(100));
-            try (Lease later = engine.acquireAsync(order).join()) {
+            try (Lease _ = engine.acquireAsync(order).join()) {
                 assertThat(diagnostics.longestHold()).isEqualTo(ofSeconds(100));
                 assertThat(diagnostics.threadsHolding("stock:7")).containsExactly(Thread.currentThread());
                 assertThat(diagnostics.threadsHolding(order.name())).isEmpty();

@@ -42,10 +42,10 @@ final class SwitchableBackend implements LockBackend {
     volatile UnaryOperator<CompletableFuture<LockInfo>> inspecting = UnaryOperator.identity();
     volatile UnaryOperator<CompletableFuture<List<Renewal>>> renewing = UnaryOperator.identity();
     volatile boolean ranges = true;
-    volatile Consumer<LockClaim> onAcquire = claim -> {};
-    volatile Predicate<String> isQueued = name -> false;
+    volatile Consumer<LockClaim> onAcquire = _ -> {};
+    volatile Predicate<String> isQueued = _ -> false;
     /** What the engine has registered with {@link #onPossibleLoss}. */
-    volatile Consumer<Duration> lossListener = pause -> {};
+    volatile Consumer<Duration> lossListener = _ -> {};
 
     private volatile CompletableFuture<Void> pause = CompletableFuture.completedFuture(null);
     private volatile Executor delayed = Runnable::run;
@@ -78,7 +78,7 @@ final class SwitchableBackend implements LockBackend {
 
     private <T> CompletableFuture<T> through(Supplier<CompletableFuture<T>> request) {
         Executor replies = delayed;
-        return arrived(request).whenCompleteAsync((reply, failure) -> {}, replies);
+        return arrived(request).whenCompleteAsync((_, _) -> {}, replies);
     }
 
     private <T> CompletableFuture<T> arrived(Supplier<CompletableFuture<T>> request) {
@@ -90,7 +90,7 @@ final class SwitchableBackend implements LockBackend {
             case REPLIES_LOST ->
                 request.get()
                         .thenCompose(
-                                lost -> CompletableFuture.failedFuture(new IllegalStateException("Connection reset")));
+                                _ -> CompletableFuture.failedFuture(new IllegalStateException("Connection reset")));
         };
     }
 
@@ -115,7 +115,7 @@ final class SwitchableBackend implements LockBackend {
         requests.add("acquire");
         onAcquire.accept(claim);
         LockClaim cut = cut(ranges ? claim : claim.withTokens(1));
-        return pause.thenCompose(over -> through(() -> store.acquire(cut)));
+        return pause.thenCompose(_ -> through(() -> store.acquire(cut)));
     }
 
     @Override

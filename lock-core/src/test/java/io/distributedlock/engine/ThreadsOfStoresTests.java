@@ -27,7 +27,7 @@ class ThreadsOfStoresTests {
     /** Returns the in-memory store, with all replies delivered on one thread once {@code mayReply} is open. */
     private LockBackend replyingOnItsThread() {
         return (LockBackend) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {LockBackend.class}, (proxy, method, arguments) -> {
+                getClass().getClassLoader(), new Class<?>[] {LockBackend.class}, (_, method, arguments) -> {
                     Object reply = method.invoke(store, arguments);
                     if (!(reply instanceof CompletableFuture<?> future)) {
                         return reply;
@@ -68,7 +68,7 @@ class ThreadsOfStoresTests {
         CompletableFuture<LeaseGroup> granted =
                 engine.startCall(List.of(LockRequest.of("order:42"))).granted();
         CompletableFuture<String> callbackThread =
-                granted.thenApply(leases -> Thread.currentThread().getName());
+                granted.thenApply(_ -> Thread.currentThread().getName());
         gate.countDown();
         assertThat(callbackThread).succeedsWithin(30, SECONDS).asString().startsWith("lock-callback-");
         granted.join().close();
@@ -82,7 +82,7 @@ class ThreadsOfStoresTests {
         CompletableFuture<ReleaseOutcome> released =
                 leases.leases().get(0).releaseAsync().toCompletableFuture();
         CompletableFuture<String> callbackThread =
-                released.thenApply(outcome -> Thread.currentThread().getName());
+                released.thenApply(_ -> Thread.currentThread().getName());
         gate.countDown();
         assertThat(callbackThread).succeedsWithin(30, SECONDS).asString().startsWith("lock-callback-");
         assertThat(released).isCompletedWithValue(ReleaseOutcome.RELEASED);

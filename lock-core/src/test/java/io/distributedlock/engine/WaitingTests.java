@@ -157,7 +157,7 @@ class WaitingTests extends EngineFixture {
     void callersShareOneClaimAtTheStore() {
         Lease lease = other.acquire(order);
         List<CompletableFuture<Lease>> all = IntStream.range(0, 10)
-                .mapToObj(i -> engine.acquireAsync(order.waitTime(ofMinutes(1))))
+                .mapToObj(_ -> engine.acquireAsync(order.waitTime(ofMinutes(1))))
                 .toList();
         assertThat(backend.acquires).hasSize(1);
         lease.close();

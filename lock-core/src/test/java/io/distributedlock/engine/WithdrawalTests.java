@@ -95,7 +95,7 @@ class WithdrawalTests extends EngineFixture {
     void claimIsWithdrawnBeforeCallbacksRun() {
         Lease taken = other.acquire(order);
         CompletableFuture<Lease> claim = engine.acquireAsync(longWait);
-        CompletableFuture<Void> checked = claim.handle((lease, failure) -> null).thenRun(this::requireWithdrawn);
+        CompletableFuture<Void> checked = claim.handle((_, _) -> null).thenRun(this::requireWithdrawn);
         claim.completeExceptionally(new TimeoutException());
         assertThat(checked).isCompleted();
         taken.close();
@@ -107,7 +107,7 @@ class WithdrawalTests extends EngineFixture {
         CompletableFuture<Void> checked = engine.startCall(
                         List.of(LockRequest.of("free").waitTime(ZERO), order))
                 .granted()
-                .handle((leases, failure) -> failure)
+                .handle((_, failure) -> failure)
                 .thenAccept(failure -> {
                     assertThat(failure).isNotNull();
                     other.acquire(LockRequest.of("free")).close();

@@ -62,7 +62,7 @@ class WithdrawnClaimTests extends EngineFixture {
 
     @Test
     void lockOfAnotherHolderIsRefused() {
-        try (Lease held = other.acquire(order)) {
+        try (Lease _ = other.acquire(order)) {
             assertThat(callAfterAWithdrawal())
                     .failsWithin(ZERO)
                     .withThrowableThat()

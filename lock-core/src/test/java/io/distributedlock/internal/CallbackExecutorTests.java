@@ -19,7 +19,7 @@ class CallbackExecutorTests {
         started.incrementAndGet();
         Thread thread = new Thread(callback, "callback");
         thread.setDaemon(true);
-        thread.setUncaughtExceptionHandler((dying, planted) -> {});
+        thread.setUncaughtExceptionHandler((_, _) -> {});
         return thread;
     });
 

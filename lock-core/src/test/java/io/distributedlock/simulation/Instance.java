@@ -35,7 +35,7 @@ final class Instance {
         this.simulation = simulation;
         this.host = new Host(name, simulation);
         this.backend = simulation.store.connect(host);
-        backend.onPossibleLoss(pause -> hasPaused = true);
+        backend.onPossibleLoss(_ -> hasPaused = true);
         this.overload = new Overload(new WithoutHealthCheck(backend), host, simulation);
         this.leaseTime = Duration.ofSeconds(dice.oneOf(3, 15));
         LockEngineBuilder settings = LockEngine.builder(simulation.positions.observe(overload))

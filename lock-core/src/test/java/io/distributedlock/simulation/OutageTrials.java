@@ -124,7 +124,7 @@ final class OutageTrials {
                 ? caller.engine.engine().startCall(requests).granted().thenApply(LeaseGroup::leases)
                 : caller.engine.engine().acquireAsync(requests.get(0)).thenApply(List::of));
         return granted.thenAccept(leases -> leases.forEach(Lease::releaseAsync))
-                .handle((done, failure) -> failure == null ? null : Causes.unwrap(failure));
+                .handle((_, failure) -> failure == null ? null : Causes.unwrap(failure));
     }
 
     private static LockRequest request(String name, long waitMillis) {

@@ -67,7 +67,7 @@ record Scenario(
     }
 
     private static <T> List<T> some(T[] all, Dice dice) {
-        return Stream.of(all).filter(any -> dice.nextInt(5) < 2).toList();
+        return Stream.of(all).filter(_ -> dice.nextInt(5) < 2).toList();
     }
 
     @SuppressWarnings("ReferenceEquality")

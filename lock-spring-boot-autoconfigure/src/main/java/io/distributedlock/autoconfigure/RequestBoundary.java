@@ -55,7 +55,7 @@ final class RequestBoundary implements ServletRequestListener, ServletContextLis
     private static @Nullable String idOf(ServletRequestEvent event) {
         try {
             return event.getServletRequest().getRequestId();
-        } catch (RuntimeException | LinkageError unsupported) {
+        } catch (RuntimeException | LinkageError _) { // unsupported
             return null;
         }
     }
@@ -72,7 +72,7 @@ final class RequestBoundary implements ServletRequestListener, ServletContextLis
         if (ClassUtils.isPresent("org.apache.catalina.Context", RequestBoundary.class.getClassLoader())) {
             try {
                 Tomcat.moveToTheFront(this, event.getServletContext());
-            } catch (RuntimeException | LinkageError notTomcat) {
+            } catch (RuntimeException | LinkageError _) { // not Tomcat
                 isUnsupported = true;
             }
         }

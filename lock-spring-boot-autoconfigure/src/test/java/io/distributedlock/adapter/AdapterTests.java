@@ -110,7 +110,7 @@ class AdapterTests {
 
     @Test
     void annotatedMethodsShareTheLock() {
-        try (var lease = locks.acquire(LockRequest.of("report"))) {
+        try (var _ = locks.acquire(LockRequest.of("report"))) {
             provider.lock(job("report", "0s")).orElseThrow().unlock();
             assertThat(elsewhere(() -> provider.lock(job("report", "0s")))).isEmpty();
         }

@@ -67,7 +67,7 @@ class AddressTests {
             return new TcpProxy(
                     InetAddress.getAllByName("::1")[0],
                     Integer.parseInt(server.replaceFirst(".*?127.0.0.1:(\\d+).*", "$1")));
-        } catch (SocketException e) {
+        } catch (SocketException _) {
             return abort("this machine has no address ::1");
         }
     }

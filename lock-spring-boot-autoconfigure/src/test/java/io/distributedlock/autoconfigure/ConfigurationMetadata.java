@@ -47,7 +47,7 @@ final class ConfigurationMetadata {
                             .map(property -> Property.of((Map<?, ?>) property))
                             .sorted(Comparator.comparing(Property::name))
                             .toList();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Assumptions.abort(FILE + " was not generated: compile with annotation processors, as Maven does");
         }
     }

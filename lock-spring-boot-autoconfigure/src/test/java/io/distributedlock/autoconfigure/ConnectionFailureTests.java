@@ -126,7 +126,7 @@ class ConnectionFailureTests {
         application
                 .withBean("noRedisHere", RedisConnectionDetails.class, () -> () -> "redis://127.0.0.1:1")
                 .withPropertyValues("spring.datasource.url=jdbc:h2:mem:shop")
-                .run(context -> await().atMost(Duration.ofSeconds(30))
+                .run(_ -> await().atMost(Duration.ofSeconds(30))
                         .untilAsserted(() -> assertThat(output.getOut())
                                 .contains("Start the server, or correct lock.redis.url. " + another)));
     }

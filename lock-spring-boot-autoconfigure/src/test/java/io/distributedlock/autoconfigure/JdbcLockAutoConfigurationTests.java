@@ -93,7 +93,7 @@ class JdbcLockAutoConfigurationTests {
 
     @Test
     void callerThatHoldsTheWholePoolGetsALock() {
-        application.run(context -> context.getBean(TransactionTemplate.class).executeWithoutResult(transaction -> {
+        application.run(context -> context.getBean(TransactionTemplate.class).executeWithoutResult(_ -> {
             context.getBean(JdbcTemplate.class).execute("select 1");
             assertThat(context.getBean(HikariDataSource.class)
                             .getHikariPoolMXBean()
@@ -110,7 +110,7 @@ class JdbcLockAutoConfigurationTests {
     void callerThatHoldsTheWholePoolWaitsWhileTheHolderRenewsAndReleases() {
         application
                 .withPropertyValues("lock.wait-time=60s", "lock.lease-time=8s")
-                .run(context -> context.getBean(TransactionTemplate.class).executeWithoutResult(transaction -> {
+                .run(context -> context.getBean(TransactionTemplate.class).executeWithoutResult(_ -> {
                     context.getBean(JdbcTemplate.class).execute("select 1");
                     Lease held = locks(context).acquireAsync(ORDER).join();
                     CompletableFuture<Lease> waiting = locks(context).acquireAsync(ORDER);
@@ -363,7 +363,7 @@ class JdbcLockAutoConfigurationTests {
             await().untilAsserted(() ->
                     assertThat(rows(one, "information_schema.sessions")).isEqualTo(all));
 
-            try (Lease lease = locks(one).acquire(ORDER)) {
+            try (Lease _ = locks(one).acquire(ORDER)) {
                 application.run(
                         two -> assertThat(Locking.isFree("order", locks(two))).isFalse());
             }

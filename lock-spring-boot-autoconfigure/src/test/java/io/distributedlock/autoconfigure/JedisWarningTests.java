@@ -62,8 +62,7 @@ class JedisWarningTests {
 
     @Test
     void customizedLettuceIsNotReported(CapturedOutput output) {
-        assertNoWarning(
-                application.withBean(LettuceClientConfigurationBuilderCustomizer.class, () -> builder -> {}), output);
+        assertNoWarning(application.withBean(LettuceClientConfigurationBuilderCustomizer.class, () -> _ -> {}), output);
     }
 
     @Test

@@ -80,7 +80,7 @@ class OptionalLibrariesTests {
                     assertThat(context).hasSingleBean(LockObservations.class).doesNotHaveBean("distributedLockMetrics");
                     Tracer tracer = context.getBean(Tracer.class);
                     Span span = tracer.nextSpan().start();
-                    try (Tracer.SpanInScope scope = tracer.withSpan(span)) {
+                    try (Tracer.SpanInScope _ = tracer.withSpan(span)) {
                         context.getBean(LockManager.class)
                                 .acquire(LockRequest.of("a"))
                                 .close();
@@ -104,7 +104,7 @@ class OptionalLibrariesTests {
             SdkTracerProvider spans = SdkTracerProvider.builder()
                     .addSpanProcessor(SimpleSpanProcessor.create(exporter))
                     .build();
-            return new OtelTracer(spans.get("test"), new OtelCurrentTraceContext(), event -> {});
+            return new OtelTracer(spans.get("test"), new OtelCurrentTraceContext(), _ -> {});
         }
 
         @Bean

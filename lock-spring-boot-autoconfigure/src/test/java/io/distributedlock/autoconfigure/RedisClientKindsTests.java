@@ -82,7 +82,7 @@ class RedisClientKindsTests {
                         () -> new JedisConnectionFactory(
                                 new RedisStandaloneConfiguration(),
                                 JedisClientConfiguration.builder()
-                                        .customizeClientConfig(config -> {})
+                                        .customizeClientConfig(_ -> {})
                                         .build()))
                 .run(context -> assertRefused(context, "has a customizer"));
     }

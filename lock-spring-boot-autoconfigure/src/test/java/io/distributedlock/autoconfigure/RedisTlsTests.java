@@ -62,8 +62,7 @@ class RedisTlsTests {
 
     @Test
     void hostnameVerifierOfJedisIsRefused() {
-        assertThatThrownBy(() -> copy(tls().hostnameVerifier((host, session) -> false)))
-                .hasMessageContaining("TLS settings");
+        assertThatThrownBy(() -> copy(tls().hostnameVerifier((_, _) -> false))).hasMessageContaining("TLS settings");
     }
 
     @Test

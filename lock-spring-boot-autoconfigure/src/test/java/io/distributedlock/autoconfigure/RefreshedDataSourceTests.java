@@ -57,7 +57,7 @@ class RefreshedDataSourceTests {
 
         @Override
         public Object get(String name, ObjectFactory<?> factory) {
-            return beans.computeIfAbsent(name, key -> factory.getObject());
+            return beans.computeIfAbsent(name, _ -> factory.getObject());
         }
 
         @Override
@@ -132,7 +132,7 @@ class RefreshedDataSourceTests {
     private static void awaitHealth(ApplicationContext context, boolean up) {
         LockBackend backend = context.getBean(LockBackend.class);
         await().atMost(LONG)
-                .until(() -> backend.check().handle((status, e) -> e == null).get() == up);
+                .until(() -> backend.check().handle((_, e) -> e == null).get() == up);
     }
 
     private static LockRequest order(int id) {
@@ -144,12 +144,12 @@ class RefreshedDataSourceTests {
     void newPasswordAndDriverOptionsApply(String kind) {
         application(kind).run(context -> {
             LockManager locks = context.getBean(LockManager.class);
-            try (Lease first = locks.acquire(order(1))) {
+            try (Lease _ = locks.acquire(order(1))) {
                 database.execute("alter user shop set password 'second'");
                 changeTo(pool(url + ";QUERY_TIMEOUT=60000", "second"));
                 dropConnections();
 
-                try (Lease second = locks.acquire(order(2))) {
+                try (Lease _ = locks.acquire(order(2))) {
                     assertThat(held()).containsExactlyInAnyOrder("shop:order:1", "shop:order:2");
                 }
             }
@@ -162,7 +162,7 @@ class RefreshedDataSourceTests {
         String[] kindAndSuffix = change.split(" ", 2);
         application(kindAndSuffix[0]).run(context -> {
             LockManager locks = context.getBean(LockManager.class);
-            try (Lease first = locks.acquire(order(1))) {
+            try (Lease _ = locks.acquire(order(1))) {
                 changeTo(pool(url + kindAndSuffix[1], "first"));
                 awaitHealth(context, false);
 
@@ -176,7 +176,7 @@ class RefreshedDataSourceTests {
 
             changeTo(pool(url, "first"));
             awaitHealth(context, true);
-            try (Lease again = locks.acquire(order(3))) {
+            try (Lease _ = locks.acquire(order(3))) {
                 assertThat(held()).containsExactly("shop:order:3");
             }
         });

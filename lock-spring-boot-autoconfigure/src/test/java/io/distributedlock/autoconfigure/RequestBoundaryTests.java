@@ -74,7 +74,7 @@ class RequestBoundaryTests {
     @Test
     void doesNothingIfTheContainerHasOnlySomeOfTomcatsClasses() {
         Object resources = Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {WebResourceRoot.class}, (proxy, method, arguments) -> {
+                getClass().getClassLoader(), new Class<?>[] {WebResourceRoot.class}, (_, method, _) -> {
                     throw new NoClassDefFoundError(method.getName());
                 });
         container.setAttribute(Globals.RESOURCES_ATTR, resources);

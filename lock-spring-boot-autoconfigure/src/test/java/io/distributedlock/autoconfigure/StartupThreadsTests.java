@@ -55,7 +55,7 @@ class StartupThreadsTests {
     static class Transaction {
         @Bean
         InitializingBean loader(TransactionTemplate transactions) {
-            return waitsFor(() -> transactions.executeWithoutResult(status -> {}));
+            return waitsFor(() -> transactions.executeWithoutResult(_ -> {}));
         }
     }
 

@@ -84,7 +84,7 @@ final class TlsProxy implements AutoCloseable {
                 () -> {
                     try {
                         work.run();
-                    } catch (IOException e) {
+                    } catch (IOException _) {
                         // The client has disconnected, or the test has ended.
                     }
                 },

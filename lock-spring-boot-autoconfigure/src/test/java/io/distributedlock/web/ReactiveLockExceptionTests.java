@@ -93,7 +93,7 @@ class ReactiveLockExceptionTests {
         @Bean
         RouterFunction<ServerResponse> functions() {
             return RouterFunctions.route()
-                    .GET("/function", request -> {
+                    .GET("/function", _ -> {
                         throw ServletLockExceptionTests.taken();
                     })
                     .build();

@@ -16,7 +16,7 @@ class ShopTests {
 
     @Test
     void refusesASecondPayment(@Autowired Shop shop, @Autowired TestLocks locks) {
-        try (Lease other = locks.holdElsewhere("order:7")) {
+        try (Lease _ = locks.holdElsewhere("order:7")) {
             assertThatExceptionOfType(LockNotAcquiredException.class).isThrownBy(() -> shop.pay(7));
         }
     }

@@ -23,14 +23,14 @@ class Shop implements ApplicationRunner {
     @Override
     public void run(ApplicationArguments args) {
         try {
-            transaction.executeWithoutResult(status -> fill());
-        } catch (DuplicateKeyException alreadyOpen) {
+            transaction.executeWithoutResult(_ -> fill());
+        } catch (DuplicateKeyException _) { // already open
             return;
         }
     }
 
     void reset() {
-        transaction.executeWithoutResult(status -> {
+        transaction.executeWithoutResult(_ -> {
             for (String table : new String[] {"payments", "reservations", "reports", "orders", "stock"}) {
                 database.sql("delete from " + table).update();
             }

@@ -69,7 +69,7 @@ class DashboardAndAlertsTests {
     private static void useLocks(Instance shop) {
         LockManager locks = shop.context().getBean(LockManager.class);
         LockRequest request = LockRequest.of("order:1").template("order:#{#id}").leaseTime(ofMillis(300));
-        try (Lease held = locks.acquire(request.leaseTime(ofMinutes(1)))) {
+        try (Lease _ = locks.acquire(request.leaseTime(ofMinutes(1)))) {
             assertThat(locks.acquireAsync(request.waitTime(ofMillis(1)))).failsWithin(ofMinutes(1));
         }
         try (Lease lost = locks.acquire(request.maxHoldTime(ofMillis(250)))) {

@@ -48,7 +48,7 @@ final class LabVisitor implements AutoCloseable {
                     .filter(line -> line.startsWith("data:"))
                     .map(line -> json.readTree(line.substring("data:".length())))
                     .forEach(events::add);
-        } catch (IOException | UncheckedIOException e) {
+        } catch (IOException | UncheckedIOException _) {
             // The stream was closed by either side.
         }
     }

@@ -51,7 +51,7 @@ class LaboratoryFaultTests {
     void visit() throws Exception {
         visitor = new LabVisitor(sample.port());
         visitor.post("/settings", "{\"store\": \"redis\"}");
-        visitor.await("grant", event -> true);
+        visitor.await("grant", _ -> true);
     }
 
     @AfterEach
@@ -80,7 +80,7 @@ class LaboratoryFaultTests {
         assertThat(refused.get("outcome").asString()).as("a stale write").isEqualTo("refused");
         assertThat(refused.get("instance").asString()).isEqualTo(instance);
         assertThat(refused.get("token").asInt()).isLessThan(refused.get("seen").asInt());
-        assertThat(visitor.await(now, "lost", event -> true).get("holder")).isEqualTo(refused.get("holder"));
+        assertThat(visitor.await(now, "lost", _ -> true).get("holder")).isEqualTo(refused.get("holder"));
     }
 
     @Test
@@ -107,7 +107,7 @@ class LaboratoryFaultTests {
         visitor.post("/instances/holder/cut", "");
 
         JsonNode cut = visitor.await(now, "instance", event -> is(event, "cut"));
-        JsonNode lost = visitor.await(now, "lost", event -> true);
+        JsonNode lost = visitor.await(now, "lost", _ -> true);
         assertThat(lost.get("instance")).isEqualTo(cut.get("instance"));
         visitor.await(
                 cut.get("at").asLong(),
@@ -123,7 +123,7 @@ class LaboratoryFaultTests {
 
         visitor.post("/settings", "{\"kind\": \"SHARED\"}");
 
-        JsonNode next = visitor.await(cut.get("at").asLong(), "grant", event -> true);
+        JsonNode next = visitor.await(cut.get("at").asLong(), "grant", _ -> true);
         assertThat(next.get("how").asString()).isEqualTo("expiry");
         visitor.post("/settings", "{\"kind\": \"EXCLUSIVE\"}");
     }
@@ -138,7 +138,7 @@ class LaboratoryFaultTests {
 
         long then = down.get("at").asLong();
         visitor.await(then, "settings", event -> event.get("storeReplies").asBoolean());
-        visitor.await(then, "grant", event -> true);
+        visitor.await(then, "grant", _ -> true);
     }
 
     @Test
@@ -163,14 +163,14 @@ class LaboratoryFaultTests {
                     .write("GET /lab/events HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             pages.add(page);
         }
-        visitor.await(System.currentTimeMillis(), "grant", event -> true);
+        visitor.await(System.currentTimeMillis(), "grant", _ -> true);
         await().atMost(Duration.ofMinutes(1)).until(() -> threads() >= 100);
 
         for (Socket page : pages) {
             page.close();
         }
 
-        visitor.await(System.currentTimeMillis(), "grant", event -> true);
+        visitor.await(System.currentTimeMillis(), "grant", _ -> true);
         await().atMost(Duration.ofMinutes(1)).until(() -> threads() < 10);
     }
 
@@ -179,8 +179,8 @@ class LaboratoryFaultTests {
      * release the lock, as all holders do after a change of store.
      */
     private long whenAHolderHasBegun() {
-        JsonNode grant = visitor.await(System.currentTimeMillis(), "grant", event -> true);
-        visitor.await(grant.get("at").asLong(), "write", event -> true);
+        JsonNode grant = visitor.await(System.currentTimeMillis(), "grant", _ -> true);
+        visitor.await(grant.get("at").asLong(), "write", _ -> true);
         return System.currentTimeMillis();
     }
 

@@ -40,13 +40,13 @@ class LaboratoryTests {
 
     @Test
     void realInstancesTakeTurnsAndEveryPageSeesTheSame() throws Exception {
-        JsonNode first = visitor.await("grant", event -> true);
+        JsonNode first = visitor.await("grant", _ -> true);
         JsonNode second = visitor.await("grant", event -> !event.get("instance").equals(first.get("instance")));
         assertThat(second.get("fencingToken").asLong())
                 .isGreaterThan(first.get("fencingToken").asLong());
 
         try (LabVisitor newcomer = new LabVisitor(sample.port())) {
-            JsonNode next = newcomer.await("grant", event -> true);
+            JsonNode next = newcomer.await("grant", _ -> true);
             assertThat(visitor.await("grant", next::equals)).isEqualTo(next);
         }
     }
@@ -61,7 +61,7 @@ class LaboratoryTests {
     /** New instances start when none are running, as after the last visitor has left. */
     @Test
     void newInstancesDoNotInheritTheSettingsOfTheLastVisitor() throws Exception {
-        visitor.await("grant", event -> true);
+        visitor.await("grant", _ -> true);
         visitor.post("/settings", "{\"kind\": \"SEMAPHORE\", \"fence\": false}");
         for (String instance : List.of("A", "B", "C")) {
             visitor.post("/instances/" + instance + "/stop", "");
@@ -72,7 +72,7 @@ class LaboratoryTests {
         }
 
         try (LabVisitor next = new LabVisitor(sample.port())) {
-            JsonNode settings = next.await("settings", event -> true);
+            JsonNode settings = next.await("settings", _ -> true);
             assertThat(settings.get("kind").asString()).isEqualTo("EXCLUSIVE");
             assertThat(settings.get("fence").asBoolean()).isTrue();
         }

@@ -10,7 +10,7 @@ class TwoHundredRequestsOnMongoDbTests extends TwoHundredRequests {
 
     /** The sample starts its own server. */
     @RegisterExtension
-    static final BeforeAllCallback installed = context -> MongoDbServerExtension.requireOnPath();
+    static final BeforeAllCallback installed = _ -> MongoDbServerExtension.requireOnPath();
 
     TwoHundredRequestsOnMongoDbTests() {
         super("mongodb");

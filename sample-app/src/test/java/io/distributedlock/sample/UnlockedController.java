@@ -25,12 +25,12 @@ class UnlockedController {
 
     @PostMapping("/unlocked/orders/{id}/pay")
     Receipt pay(@PathVariable long id) {
-        return transaction.execute(status -> payments.pay(id, Duration.ofMillis(100)));
+        return transaction.execute(_ -> payments.pay(id, Duration.ofMillis(100)));
     }
 
     @PostMapping("/unlocked/stock/{sku}/reserve")
     @ResponseStatus(HttpStatus.CREATED)
     Item reserve(@PathVariable String sku) {
-        return transaction.execute(status -> stock.reserve(sku));
+        return transaction.execute(_ -> stock.reserve(sku));
     }
 }

@@ -39,7 +39,7 @@ record ClaimKey(String key, long created, Place place, String holder, String inf
     private static String decode(String holder) {
         try {
             return URLDecoder.decode(holder, UTF_8);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return holder;
         }
     }

@@ -114,13 +114,13 @@ final class ClaimTransactions {
     /** Deletes a claim of this instance. Returns whether it existed and held the lock. */
     CompletableFuture<Boolean> delete(OwnKey claim) {
         CompletableFuture<Boolean> deleted =
-                claim.deleteOnce(() -> sendDeletion(claim).whenComplete((had, failure) -> {
+                claim.deleteOnce(() -> sendDeletion(claim).whenComplete((_, failure) -> {
                     if (failure == null) {
                         own.remove(claim);
                     }
                 }));
         CompletableFuture<?> all = deletions.merge(claim.lock, deleted, CompletableFuture::allOf);
-        all.whenComplete((done, failure) -> deletions.remove(claim.lock, all));
+        all.whenComplete((_, _) -> deletions.remove(claim.lock, all));
         return deleted;
     }
 
@@ -164,7 +164,7 @@ final class ClaimTransactions {
      */
     CompletableFuture<?> afterDeletions(String lock) {
         CompletableFuture<?> all = deletions.get(lock);
-        return all == null ? CompletableFuture.completedFuture(null) : all.handle((done, failure) -> done);
+        return all == null ? CompletableFuture.completedFuture(null) : all.handle((done, _) -> done);
     }
 
     /**

@@ -1,10 +1,10 @@
 package io.distributedlock.etcd;
 
-import java.util.concurrent.Future;
 import io.distributedlock.internal.store.StoredNote;
 import io.etcd.jetcd.lease.LeaseGrantResponse;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /** The etcd leases that expire the keys of notes without text. Many keys share a lease, and none is ever renewed. */

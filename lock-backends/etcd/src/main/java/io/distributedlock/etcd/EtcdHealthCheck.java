@@ -51,14 +51,14 @@ final class EtcdHealthCheck {
                 .thenApply(version ->
                         version.filter(EtcdHealthCheck::endsLeasesTooEarly).map(EtcdHealthCheck::finding).stream()
                                 .toList())
-                .exceptionally(forbidden -> List.of())
-                .whenComplete((found, failure) -> findings = found);
+                .exceptionally(_ -> List.of())
+                .whenComplete((found, _) -> findings = found);
     }
 
     /** Leases expire too early only after a leader change, so a cluster of one member is not affected. */
     private CompletableFuture<Optional<String>> version(List<Member> members) {
         Optional<URI> member = members.stream()
-                .filter(known -> members.size() > 1)
+                .filter(_ -> members.size() > 1)
                 .flatMap(known -> known.getClientURIs().stream())
                 .findFirst();
         return member.isEmpty()

@@ -27,9 +27,7 @@ record KeptKeys(EtcdConnection connection, OwnKeys own, ClaimTransactions claims
             Long until = key.keptUntilNanos;
             if (until != null && until - now < sessionTime.toNanos()) {
                 long seconds = Math.max(1, TimeUnit.NANOSECONDS.toSeconds(until - now + 999_999_999));
-                bySecondsLeft
-                        .computeIfAbsent(seconds, first -> new ArrayList<>())
-                        .add(key);
+                bySecondsLeft.computeIfAbsent(seconds, _ -> new ArrayList<>()).add(key);
             }
         }
         try {
@@ -41,9 +39,9 @@ record KeptKeys(EtcdConnection connection, OwnKeys own, ClaimTransactions claims
                             .get(now + TIMEOUT.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
                 }
             }
-        } catch (ExecutionException | TimeoutException e) {
+        } catch (ExecutionException | TimeoutException _) {
             // The remaining keys expire with the session.
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

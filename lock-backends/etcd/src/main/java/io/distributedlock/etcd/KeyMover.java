@@ -47,7 +47,7 @@ record KeyMover(EtcdConnection connection, EtcdLease lease) {
         return moves.isEmpty()
                 ? CompletableFuture.completedFuture(
                         found.stream().map(ClaimKey::of).collect(Collectors.toMap(ClaimKey::key, Function.identity())))
-                : commit(moves).thenCompose(moved -> findAndMove(keys));
+                : commit(moves).thenCompose(_ -> findAndMove(keys));
     }
 
     /** Has no effect once the key has changed, so it may arrive late or twice. */
@@ -65,7 +65,7 @@ record KeyMover(EtcdConnection connection, EtcdLease lease) {
         CompletableFuture<?> moved = CompletableFuture.completedFuture(null);
         for (int from = 0; from < keys.size(); from += BATCH_SIZE) {
             List<OwnKey> batch = keys.subList(from, Math.min(keys.size(), from + BATCH_SIZE));
-            moved = moved.thenCompose(earlier -> findAndMove(batch));
+            moved = moved.thenCompose(_ -> findAndMove(batch));
         }
         return moved;
     }

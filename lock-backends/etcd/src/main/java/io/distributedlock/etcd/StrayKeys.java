@@ -58,9 +58,9 @@ final class StrayKeys {
         return connection
                 .send(client -> client.getLeaseClient().timeToLive(lease, withKeys))
                 .thenAccept(attached -> attached.getKeys().forEach(key -> suspect(key.toString(UTF_8))))
-                .thenCompose(reserved -> claims.find(List.copyOf(suspects)))
+                .thenCompose(_ -> claims.find(List.copyOf(suspects)))
                 .thenCompose(this::deleteSuspects)
-                .handle((done, failure) -> searching.getAndSet(false));
+                .handle((_, _) -> searching.getAndSet(false));
     }
 
     private void suspect(String attached) {

@@ -54,7 +54,7 @@ final class WatchedQueues {
                 .build();
         // After an error the client would resume, but may have missed events.
         Runnable end = () -> executor.execute(() -> end(lock, queue));
-        Watch.Listener listener = Watch.listener(queue::changed, error -> end.run(), end);
+        Watch.Listener listener = Watch.listener(queue::changed, _ -> end.run(), end);
         return new Open(
                 queue, connection.client().getWatchClient().watch(ByteSequence.from(lock, UTF_8), option, listener));
     }
@@ -77,7 +77,7 @@ final class WatchedQueues {
     /** Ends the watches that no claim has needed since the last call. */
     void closeIdle() {
         watched.keySet()
-                .forEach(lock -> watched.computeIfPresent(lock, (prefix, open) -> {
+                .forEach(lock -> watched.computeIfPresent(lock, (_, open) -> {
                     if (!open.queue().isIdle()) {
                         return open;
                     }

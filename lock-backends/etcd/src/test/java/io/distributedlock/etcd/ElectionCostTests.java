@@ -118,7 +118,7 @@ class ElectionCostTests {
 
             restart(hasLogin ? secured : open);
 
-            assertThat(progress().until(() -> get(backend.renew(held)), replies -> true))
+            assertThat(progress().until(() -> get(backend.renew(held)), _ -> true))
                     .hasSize(keys)
                     .hasOnlyElementsOfType(Renewal.Renewed.class);
             assertThat(leases(hasLogin)).singleElement().matches(lease -> former.contains(lease) != moves);

@@ -114,7 +114,7 @@ class EtcdBatchTests {
     @Test
     void claimsOfOneLockNeverShareARevision() {
         List<LockGrant> grants = acquire(
-                IntStream.range(0, 20).mapToObj(i -> claim("catalog").shared(0)).toList());
+                IntStream.range(0, 20).mapToObj(_ -> claim("catalog").shared(0)).toList());
 
         assertThat(grants).extracting(LockGrant::token).doesNotHaveDuplicates();
     }

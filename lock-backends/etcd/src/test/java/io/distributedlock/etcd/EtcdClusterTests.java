@@ -68,7 +68,7 @@ class EtcdClusterTests {
             two.acquire(LockRequest.of("new " + member)).close();
             assertThat(held.isHeld()).isTrue();
             LockInfo stored =
-                    await().atMost(LONG).ignoreExceptions().until(() -> two.inspect(request.name()), info -> true);
+                    await().atMost(LONG).ignoreExceptions().until(() -> two.inspect(request.name()), _ -> true);
             assertThat(stored.holders())
                     .extracting(LockInfo.Holder::fencingToken)
                     .containsExactly(held.fencingToken());

@@ -177,7 +177,7 @@ class EtcdElectionTests {
 
     /** Retries a failed request, as the engine does. */
     private void renew(List<LockGrant> grants) {
-        assertThat(progress().until(() -> get(one.renew(grants)), replies -> true))
+        assertThat(progress().until(() -> get(one.renew(grants)), _ -> true))
                 .hasSameSizeAs(grants)
                 .hasOnlyElementsOfType(Renewal.Renewed.class);
     }

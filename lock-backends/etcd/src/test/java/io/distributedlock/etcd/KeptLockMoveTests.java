@@ -105,7 +105,7 @@ class KeptLockMoveTests {
         restart();
         progress().until(() -> !overload.refused.isEmpty());
         long younger = progress()
-                .until(() -> get(inspector.getLeaseClient().grant(SESSION.toSeconds() + 1)), lease -> true)
+                .until(() -> get(inspector.getLeaseClient().grant(SESSION.toSeconds() + 1)), _ -> true)
                 .getID();
         awaitExpiry(younger);
         int batchesInFlight = overload.refused.size();

@@ -31,7 +31,7 @@ record MySqlSession(long id) {
             try (ResultSet found = find.executeQuery()) {
                 return found.next();
             }
-        } catch (SQLException e) {
+        } catch (SQLException _) {
             return false; // Locks work without access to the process list.
         }
     }

@@ -158,7 +158,7 @@ final class PlainCheck {
         try (Statement statement = table.connection().createStatement()) {
             statement.execute(sql);
             return true;
-        } catch (SQLException anotherDatabase) {
+        } catch (SQLException _) { // another database
             return false;
         }
     }

@@ -31,7 +31,7 @@ final class PostgresWarnings {
         try {
             ServerErrorMessage message = warning instanceof PSQLWarning known ? known.getServerErrorMessage() : null;
             return message == null ? null : message.getFile();
-        } catch (LinkageError anotherDriver) {
+        } catch (LinkageError _) { // another driver
             return null;
         }
     }

@@ -38,7 +38,7 @@ final class SessionSettings {
             int before = connection.getNetworkTimeout();
             connection.setNetworkTimeout(Runnable::run, millis);
             changes.push(() -> connection.setNetworkTimeout(Runnable::run, before));
-        } catch (SQLFeatureNotSupportedException embedded) {
+        } catch (SQLFeatureNotSupportedException _) {
             // The plain dialect also gives each statement a timeout.
         }
     }
@@ -108,7 +108,7 @@ final class SessionSettings {
         try {
             return lockTimeouts.isEmpty()
                     || lockTimeouts.equals(List.of(read("select @@lock_wait_timeout, @@innodb_lock_wait_timeout")));
-        } catch (SQLException e) {
+        } catch (SQLException _) {
             return false;
         }
     }
@@ -205,7 +205,7 @@ final class SessionSettings {
                 changes.pop().run();
             }
             return true;
-        } catch (SQLException | RuntimeException e) {
+        } catch (SQLException | RuntimeException _) {
             endSession();
             return false;
         }
@@ -215,7 +215,7 @@ final class SessionSettings {
     void endSession() {
         try {
             connection.abort(Runnable::run);
-        } catch (SQLException | RuntimeException e) {
+        } catch (SQLException | RuntimeException _) {
             // The connection is closed next.
         }
     }

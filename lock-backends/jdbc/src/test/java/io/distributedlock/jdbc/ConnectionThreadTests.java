@@ -39,13 +39,13 @@ class ConnectionThreadTests {
     void errorReachesTheCallerAndTheConnectionIsReplaced() {
         AtomicReference<Connection> broken = new AtomicReference<>();
 
-        CompletableFuture<Object> reply = thread.submit((table, lost) -> {
+        CompletableFuture<Object> reply = thread.submit((table, _) -> {
             broken.set(table.connection());
             throw new OutOfMemoryError("in the driver");
         });
 
         assertThat(reply).failsWithin(TIMEOUT).withThrowableThat().withCauseInstanceOf(OutOfMemoryError.class);
-        assertThat(thread.submit((table, lost) -> table.connection()))
+        assertThat(thread.submit((table, _) -> table.connection()))
                 .succeedsWithin(TIMEOUT)
                 .isNotSameAs(broken.get());
     }
@@ -54,7 +54,7 @@ class ConnectionThreadTests {
     private long connectionsFor(SQLException error) {
         List<Connection> used = new CopyOnWriteArrayList<>();
         for (int i = 0; i < 10; i++) {
-            assertThat(thread.submit((table, lost) -> {
+            assertThat(thread.submit((table, _) -> {
                         used.add(table.connection());
                         throw error;
                     }))

@@ -268,7 +268,7 @@ class GroupCommitTests {
             });
 
             for (CompletableFuture<Boolean> release : release(claims)) {
-                assertThat(resultOf(release.exceptionally(unknown -> true))).isTrue();
+                assertThat(resultOf(release.exceptionally(_ -> true))).isTrue();
             }
             assertThat(resultsOf(together(ofOneStripe(claims(10)), two::acquire)))
                     .allMatch(Optional::isPresent);
@@ -295,7 +295,7 @@ class GroupCommitTests {
         @Test
         void replacedWriteCannotBeToldFromARefusedOne() throws SQLException {
             LockTable table = LockTables.open(replies.of(database()));
-            try (Connection connection = table.connection()) {
+            try (Connection _ = table.connection()) {
                 BatchStatements batch = new BatchStatements(table, "");
                 batch.write(List.of(new Write("a", 0, 1, ""), new Write("b", 0, 2, ""), new Write("c", 0, 3, "")));
                 replies.beforeNext(

@@ -16,7 +16,7 @@ final class Intercepted {
 
     static <T> T of(Class<T> type, T target, Interceptor interceptor) {
         return type.cast(Proxy.newProxyInstance(
-                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {
                     if (!interceptor.isToRun(method.getName())) {
                         return null;
                     }

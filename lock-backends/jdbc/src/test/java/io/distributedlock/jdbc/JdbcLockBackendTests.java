@@ -63,8 +63,8 @@ class JdbcLockBackendTests {
             // The backend remembers a failed claim for some seconds only, so the release follows on its thread.
             CompletableFuture<Boolean> released = unconnected
                     .acquire(claim("a"))
-                    .handle((grant, failure) -> assertThat(failure).hasCauseInstanceOf(SQLException.class))
-                    .thenCompose(failed -> unconnected.release(claim("a"), Duration.ZERO));
+                    .handle((_, failure) -> assertThat(failure).hasCauseInstanceOf(SQLException.class))
+                    .thenCompose(_ -> unconnected.release(claim("a"), Duration.ZERO));
 
             assertThat(released.get(30, TimeUnit.SECONDS)).isFalse();
         }

@@ -43,7 +43,7 @@ class MariaDbBatchTests {
     }
 
     private List<WriteResult.Status> write(Write... writes) {
-        return connection.submit((table, lost) -> new BatchStatements(table, "").write(List.of(writes))).join().stream()
+        return connection.submit((table, _) -> new BatchStatements(table, "").write(List.of(writes))).join().stream()
                 .map(WriteResult::status)
                 .toList();
     }

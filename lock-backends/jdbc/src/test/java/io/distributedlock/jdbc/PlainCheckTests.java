@@ -123,7 +123,7 @@ class PlainCheckTests {
     /** Replies as SQL Server's driver does with NOCOUNT. */
     private static <T> T withoutCounts(Class<T> type, T target) {
         return type.cast(Proxy.newProxyInstance(
-                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {
                     Object result;
                     try {
                         result = method.invoke(target, arguments);

@@ -50,7 +50,7 @@ class ReplacedConnectionTests {
         private final CountDownLatch testEnded = new CountDownLatch(1);
 
         private final DataSource database = (DataSource) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {DataSource.class}, (proxy, method, arguments) -> {
+                getClass().getClassLoader(), new Class<?>[] {DataSource.class}, (_, method, arguments) -> {
                     if (method.getName().equals("getConnection") && nextLoginHangs.getAndSet(false)) {
                         refusesUntil.set(System.nanoTime() + TimeUnit.SECONDS.toNanos(4));
                         testEnded.await();
@@ -108,7 +108,7 @@ class ReplacedConnectionTests {
         void firstLoginAfterABrokenConnectionHangsAndTheNextAreRefused() throws Exception {
             admin.createTable();
 
-            assertLeaseIsRenewedAfter(held -> {
+            assertLeaseIsRenewedAfter(_ -> {
                 nextLoginHangs.set(true);
                 admin.execute(
                         "select pg_terminate_backend(pid) from pg_stat_activity"

@@ -102,9 +102,9 @@ class RestartTests {
 
         private void useAnotherLockUntil(AtomicBoolean done) {
             while (!done.get()) {
-                try (Lease lease = locks.acquire(LockRequest.of("light load"))) {
+                try (Lease _ = locks.acquire(LockRequest.of("light load"))) {
                     LockSupport.parkNanos(50_000_000);
-                } catch (LockException down) {
+                } catch (LockException _) {
                     LockSupport.parkNanos(50_000_000);
                 }
             }

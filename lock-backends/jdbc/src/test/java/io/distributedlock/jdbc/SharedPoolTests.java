@@ -33,9 +33,7 @@ class SharedPoolTests {
             return !method.equals("close");
         });
         return (DataSource) Proxy.newProxyInstance(
-                SharedPoolTests.class.getClassLoader(),
-                new Class<?>[] {DataSource.class},
-                (proxy, method, none) -> lent);
+                SharedPoolTests.class.getClassLoader(), new Class<?>[] {DataSource.class}, (_, _, _) -> lent);
     }
 
     private static List<Object> settings(Connection session, String query) throws SQLException {

@@ -147,7 +147,7 @@ class SynchronousReplicationTests {
         LockClaim claim = longClaim(name);
         return await().atMost(Duration.ofMinutes(1))
                 .ignoreExceptions()
-                .until(() -> backend.acquire(claim).get().orElseThrow(), grant -> true);
+                .until(() -> backend.acquire(claim).get().orElseThrow(), _ -> true);
     }
 
     @ParameterizedTest

@@ -102,7 +102,7 @@ class UpkeepTests {
                 return mayListen.get(1, TimeUnit.MINUTES);
             });
             try (PostgresNotifications notifications =
-                    new PostgresNotifications(new ConnectionSource(slow), "channel", holder -> {})) {
+                    new PostgresNotifications(new ConnectionSource(slow), "channel", _ -> {})) {
                 connected.get(1, TimeUnit.MINUTES);
                 boolean tooEarly = notifications.isListening();
                 mayListen.complete(true);
@@ -117,7 +117,7 @@ class UpkeepTests {
             Connection manual = database().getConnection();
             manual.setAutoCommit(false);
             DataSource source = (DataSource) Proxy.newProxyInstance(
-                    getClass().getClassLoader(), new Class<?>[] {DataSource.class}, (proxy, method, none) -> manual);
+                    getClass().getClassLoader(), new Class<?>[] {DataSource.class}, (_, _, _) -> manual);
             CompletableFuture<String> received = new CompletableFuture<>();
             try (PostgresNotifications notifications =
                     new PostgresNotifications(new ConnectionSource(source), "channel", received::complete)) {

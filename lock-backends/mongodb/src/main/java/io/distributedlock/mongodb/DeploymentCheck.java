@@ -66,7 +66,7 @@ final class DeploymentCheck {
         try {
             return ReplicaSet.ofConfig(
                     admin.runCommand(new Document("replSetGetConfig", 1)).get("config", Document.class));
-        } catch (MongoException forbidden) {
+        } catch (MongoException _) { // forbidden
             return ReplicaSet.ofHello(hello);
         }
     }

@@ -364,7 +364,7 @@ class LockCollectionTests {
     @Test
     void changeStreamIsReportedAsOpenOnlyOnceItHasStarted() throws Exception {
         insert("a");
-        LockChangeStream changeStream = new LockChangeStream(one.documents(), "instance", queue -> {});
+        LockChangeStream changeStream = new LockChangeStream(one.documents(), "instance", _ -> {});
         CompletableFuture<Boolean> beforeTheReply = new CompletableFuture<>();
         beforeNextReply.set(() -> beforeTheReply.complete(changeStream.ensureOpen()));
         try {
@@ -379,7 +379,7 @@ class LockCollectionTests {
     @Test
     void changeStreamEndsWhenTheCollectionIsDropped() {
         insert("a");
-        LockChangeStream changeStream = new LockChangeStream(two.documents(), "instance", queue -> {});
+        LockChangeStream changeStream = new LockChangeStream(two.documents(), "instance", _ -> {});
         try {
             await().atMost(Duration.ofMinutes(1)).until(changeStream::ensureOpen);
 

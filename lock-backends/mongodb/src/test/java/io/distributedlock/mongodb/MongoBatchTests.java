@@ -185,7 +185,7 @@ class MongoBatchTests {
         var releases = releaseAll();
 
         assertThat(resultsOf(releases.stream()
-                        .map(release -> release.exceptionally(unknown -> true))
+                        .map(release -> release.exceptionally(_ -> true))
                         .toList()))
                 .containsOnly(true);
         assertThat(releases).as("outcomes that are unknown").anyMatch(CompletableFuture::isCompletedExceptionally);

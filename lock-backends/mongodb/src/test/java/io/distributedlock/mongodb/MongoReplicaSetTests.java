@@ -166,7 +166,7 @@ class MongoReplicaSetTests {
     }
 
     private void assertStoreNames(Lease holder) {
-        LockInfo info = await().atMost(LONG).ignoreExceptions().until(() -> two.inspect(holder.name()), any -> true);
+        LockInfo info = await().atMost(LONG).ignoreExceptions().until(() -> two.inspect(holder.name()), _ -> true);
         assertThat(info.holders()).extracting(LockInfo.Holder::holder).containsExactly(holder.holder());
     }
 
@@ -202,7 +202,7 @@ class MongoReplicaSetTests {
                             while (!done.get()) {
                                 try (Lease lease = locks.acquire(LockRequest.of("contended"))) {
                                     hold(lease, history, () -> LockSupport.parkNanos(5_000_000));
-                                } catch (LockException unavailable) {
+                                } catch (LockException _) {
                                     Thread.onSpinWait();
                                 }
                             }
@@ -256,7 +256,7 @@ class MongoReplicaSetTests {
     private void stepDown() {
         try {
             admin(new Document("replSetStepDown", 2).append("force", true));
-        } catch (MongoException connectionClosed) {
+        } catch (MongoException _) {
             // A primary may close its connections when it steps down.
         }
     }

@@ -79,7 +79,7 @@ class MongoRouterTests {
         try (MongoLockBackend backend = backend()) {
             List<String> findings = await().atMost(LONG)
                     .ignoreExceptions()
-                    .until(() -> backend.check().get().findings(), any -> true);
+                    .until(() -> backend.check().get().findings(), _ -> true);
 
             assertThat(findings).singleElement().asString().contains("lock.lease-time=45s");
         }

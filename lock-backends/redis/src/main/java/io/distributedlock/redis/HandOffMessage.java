@@ -28,7 +28,7 @@ sealed interface HandOffMessage {
             if (field[0].equals("look") && field.length == 3) {
                 return new RetryLater(FieldCodec.decode(field[1]), Long.parseLong(field[2]));
             }
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return null;
         }
         return null;

@@ -95,7 +95,7 @@ final class Reclaims {
         if (grace == null) {
             return CompletableFuture.completedFuture(renewed);
         }
-        return grace.whenServerIsKnown().thenCompose(known -> {
+        return grace.whenServerIsKnown().thenCompose(_ -> {
             List<Integer> missing = IntStream.range(0, grants.size())
                     .filter(i -> renewed.charAt(i) == '0'
                             && grace.hasBegunSince(grants.get(i).validFromNanos()))

@@ -66,7 +66,7 @@ final class Renewals {
             return singly.get();
         }
         CompletableFuture<List<Renewal>> renewed = new Renewals(scripts, reclaims, timing, grants).send(BATCH);
-        return renewed.handle((done, failure) -> servers.allowsCrossSlot() ? renewed : singly.get())
+        return renewed.handle((_, _) -> servers.allowsCrossSlot() ? renewed : singly.get())
                 .thenCompose(identity());
     }
 
@@ -87,7 +87,7 @@ final class Renewals {
                     Collections.min(alike.keySet(), comparing(Terms::leaseTime)).leaseTime();
             timing.onTimeout(all, RedisTimeouts.ofRenewals(shortest), () -> all.complete(null));
         }
-        return all.handle((done, failure) -> outcome(failure)).thenCompose(identity());
+        return all.handle((_, failure) -> outcome(failure)).thenCompose(identity());
     }
 
     private Terms terms(int index) {
@@ -103,7 +103,8 @@ final class Renewals {
                 .thenCompose(renewed -> reclaims.restore(batch, renewed));
         return held.whenComplete((flags, failure) -> {
             Renewal result = failure == null
-                    ? new Renewal.Renewed(sentNanos.get(), batch.getFirst().claim().leaseTime())
+                    ? new Renewal.Renewed(
+                            sentNanos.get(), batch.getFirst().claim().leaseTime())
                     : new Renewal.Unknown(Causes.unwrap(failure));
             for (int i = 0; i < indexes.size(); i++) {
                 results.set(indexes.get(i), failure != null || flags.charAt(i) == '1' ? result : NOT_HELD);

@@ -136,7 +136,7 @@ final class QuorumStore extends Store implements Server.Observer {
         return (RedisCommands<String, String>) Proxy.newProxyInstance(
                 RedisCommands.class.getClassLoader(),
                 new Class<?>[] {RedisCommands.class},
-                (proxy, method, arguments) -> switch (method.getName()) {
+                (_, method, arguments) -> switch (method.getName()) {
                     case "info" -> "run_id:" + node.server.runId();
                     case "get" -> node.admitted;
                     case "set" -> {
@@ -248,8 +248,8 @@ final class QuorumStore extends Store implements Server.Observer {
         Map<Grant, List<Long>> ends = new LinkedHashMap<>();
         for (Node node : nodes.values()) {
             node.promises(lock)
-                    .forEach((grant, end) -> ends.computeIfAbsent(grant, any -> new ArrayList<>())
-                            .add(node.server.trueTimeOf(end)));
+                    .forEach((grant, end) ->
+                            ends.computeIfAbsent(grant, _ -> new ArrayList<>()).add(node.server.trueTimeOf(end)));
         }
         int majority = nodes.size() / 2 + 1;
         List<Claim> claims = new ArrayList<>();

@@ -73,7 +73,7 @@ final class Server {
     }
 
     void subscribe(String channel, Wire wire, Consumer<String> messages) {
-        subscribers.computeIfAbsent(channel, any -> new ArrayList<>()).add(new Subscriber(wire, messages));
+        subscribers.computeIfAbsent(channel, _ -> new ArrayList<>()).add(new Subscriber(wire, messages));
     }
 
     boolean hasSubscriber(String channel) {

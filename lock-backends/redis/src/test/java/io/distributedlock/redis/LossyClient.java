@@ -45,7 +45,7 @@ final class LossyClient implements AutoCloseable {
         return (RedisServers) Proxy.newProxyInstance(
                 RedisServers.class.getClassLoader(),
                 new Class<?>[] {RedisServers.class},
-                (proxy, method, arguments) ->
+                (_, method, arguments) ->
                         method.getName().equals("subscriptions") ? source : method.invoke(real, arguments));
     }
 

@@ -177,7 +177,7 @@ class RedisClusterTests extends ClosingTests {
                 await().atMost(FAILOVER).pollInterval(Duration.ofMillis(200)).until(() -> {
                     locks.acquire(healthy).close();
                     return locks.acquireAsync(failing)
-                            .handle((lease, failure) -> String.valueOf(failure))
+                            .handle((_, failure) -> String.valueOf(failure))
                             .getNow("")
                             .contains("in-outage");
                 });

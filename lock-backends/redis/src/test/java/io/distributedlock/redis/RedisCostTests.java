@@ -120,7 +120,7 @@ class RedisCostTests extends AbstractRedisTests {
         // Runs the scripts directly: a waiting backend may retry a request, depending on timing.
         LossyClient client = closedAfterTheTest(new LossyClient(redis));
         List<LockClaim> claims = IntStream.rangeClosed(0, 2 * waiters)
-                .mapToObj(i -> claim("a", LONG, LONG))
+                .mapToObj(_ -> claim("a", LONG, LONG))
                 .toList();
         held(client::acquire, claims.get(0));
         claims.subList(1, waiters + 1)
@@ -172,9 +172,9 @@ class RedisCostTests extends AbstractRedisTests {
                 LockEngine.builder(one).localHandOffs(64).localHandOffTime(LONG).build()) {
             Lease first = engine.acquire(request);
             Runnable grants = () -> IntStream.range(0, grantsOfEach)
-                    .forEach(i -> engine.acquire(request).close());
+                    .forEach(_ -> engine.acquire(request).close());
             List<CompletableFuture<Void>> callers = IntStream.range(0, 16)
-                    .mapToObj(i -> CompletableFuture.runAsync(grants, threads))
+                    .mapToObj(_ -> CompletableFuture.runAsync(grants, threads))
                     .toList();
             await().until(() -> engine.waiting().getOrDefault("a", 0) == 16);
             RedisCommandCounts before = redis.counts();
@@ -224,7 +224,7 @@ class RedisCostTests extends AbstractRedisTests {
         LockGrant grant = held(one::acquire, claim("a", lease, Duration.ZERO));
         try (LockEngine engine = LockEngine.builder(unchecked(two)).build()) {
             List<CompletableFuture<Lease>> waiting = IntStream.range(0, callers)
-                    .mapToObj(i -> engine.acquireAsync(
+                    .mapToObj(_ -> engine.acquireAsync(
                             LockRequest.of("a").waitTime(LONG).leaseTime(LONG)))
                     .toList();
             await().until(() -> one.inspect("a").join().waiters().size() == 1);

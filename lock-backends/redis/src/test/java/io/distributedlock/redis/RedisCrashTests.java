@@ -194,7 +194,7 @@ class RedisCrashTests extends AbstractRedisTests {
         unaware = claim("a", LEASE, SAFETY_PERIOD);
         behind = claim("a", LEASE, SAFETY_PERIOD);
         CompletableFuture<String> message = new CompletableFuture<>();
-        next.delivery((text, inbox) -> message.complete(text));
+        next.delivery((text, _) -> message.complete(text));
         CompletableFuture<Optional<LockGrant>> nextWaits = there.stored.queued(next::acquire, unaware);
         CompletableFuture<Optional<LockGrant>> otherWaits = there.stored.queued(other::acquire, behind);
 

@@ -34,7 +34,7 @@ class RedisHandOffTests extends AbstractRedisTests {
     void aWaiterWhoseMessageWasLostGetsTheLockWhenItRetries() {
         LockClaim holder = claim("a", Duration.ofSeconds(2), Duration.ZERO);
         held(one::acquire, holder);
-        two.delivery((message, inbox) -> {});
+        two.delivery((_, _) -> {});
         LockClaim waiter = claim("a", Duration.ofSeconds(2), LONG);
         CompletableFuture<Optional<LockGrant>> waiting = two.acquire(waiter);
         // After a stall the holder's lease has expired, and the waiter is never queued.
@@ -150,7 +150,7 @@ class RedisHandOffTests extends AbstractRedisTests {
         LockClaim first = claim("a", LONG, Duration.ZERO);
         held(one::acquire, first);
         CompletableFuture<String> handOff = new CompletableFuture<>();
-        two.delivery((message, inbox) -> handOff.complete(message));
+        two.delivery((message, _) -> handOff.complete(message));
         LockClaim waiter = shared ? claim("a", LONG, LONG).shared(0) : claim("a", LONG, LONG);
         CompletableFuture<Optional<LockGrant>> waiting = queued(two::acquire, waiter);
         one.release(first).join();

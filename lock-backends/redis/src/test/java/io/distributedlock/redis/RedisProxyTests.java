@@ -138,10 +138,10 @@ class RedisProxyTests extends AbstractRedisTests {
 
     @Test
     void batchingStartsOnceAServerThatRefusedWritesAcceptsThem() {
-        proxy.reject(keys -> "LOADING Redis is loading the dataset in memory");
+        proxy.reject(_ -> "LOADING Redis is loading the dataset in memory");
         assertThat(backend.inspect("connects")).failsWithin(TIMEOUT);
 
-        proxy.reject(keys -> null);
+        proxy.reject(_ -> null);
 
         List<LockGrant> grants = acquireAtOnce();
         await().until(() -> isRenewedInBatches(grants));
@@ -175,7 +175,7 @@ class RedisProxyTests extends AbstractRedisTests {
     @Test
     void aProxyThatDemandsLiteralKeysIsExplained() {
         proxy.reject(
-                keys ->
+                _ ->
                         "ERR bad lua script for redis cluster, all the keys that the script uses should be passed using the KEYS array");
 
         assertThat(backend.acquire(claim("a", LONG, Duration.ZERO)))
@@ -188,7 +188,7 @@ class RedisProxyTests extends AbstractRedisTests {
     void aServiceThatRestrictsScriptsIsExplained() {
         Throwable refusal =
                 catchThrowable(() -> redis.commands().eval("return redis.call('save')", ScriptOutputType.STATUS));
-        proxy.reject(keys -> refusal.getMessage());
+        proxy.reject(_ -> refusal.getMessage());
 
         assertThat(List.<CompletableFuture<?>>of(backend.acquire(claim("a", LONG, Duration.ZERO)), backend.check()))
                 .allSatisfy(reply -> assertThat(reply)

@@ -39,7 +39,7 @@ class RedisRestartTests extends ClosingTests {
     private static void jobUnlessRedisIsDown(LockEngine instance, String name) {
         try {
             job(instance, name);
-        } catch (LockBackendException down) {
+        } catch (LockBackendException _) {
             // The only failure that an outage may cause: no other job wants this lock.
         }
     }
@@ -49,7 +49,7 @@ class RedisRestartTests extends ClosingTests {
     void noJobFailsOnceRedisIsBack(ClientKind client) {
         Redis redis = closedAfterTheTest(new Redis(SERVER.uri()));
         List<LockEngine> instances = IntStream.range(0, 2)
-                .mapToObj(i -> closedAfterTheTest(client.backend(redis)))
+                .mapToObj(_ -> closedAfterTheTest(client.backend(redis)))
                 .map(backend -> closedAfterTheTest(LockEngine.builder(backend).build()))
                 .toList();
         AtomicBoolean isBack = new AtomicBoolean();

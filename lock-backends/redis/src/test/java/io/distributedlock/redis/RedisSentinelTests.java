@@ -188,7 +188,7 @@ class RedisSentinelTests extends ClosingTests {
                         last = lease.fencingToken();
                         grants.incrementAndGet();
                     }
-                } catch (LockBackendException e) {
+                } catch (LockBackendException _) {
                     // Expected while there is no primary.
                 }
             }

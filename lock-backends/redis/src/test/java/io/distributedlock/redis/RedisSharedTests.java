@@ -68,7 +68,7 @@ class RedisSharedTests extends AbstractRedisTests {
     @ParameterizedTest
     @ValueSource(ints = {2, MANY})
     void aSharedPlaceCostsTheSameForManyHolders(int others) {
-        IntStream.range(0, others).forEach(i -> hold("a", 0));
+        IntStream.range(0, others).forEach(_ -> hold("a", 0));
         RedisCommandCounts before = redis.counts();
 
         LockClaim last = hold("a", 0);
@@ -84,7 +84,7 @@ class RedisSharedTests extends AbstractRedisTests {
         LockClaim writer = claim("a", LONG, Duration.ZERO);
         held(backend::acquire, writer);
         List<CompletableFuture<Optional<LockGrant>>> readers = IntStream.range(0, MANY)
-                .mapToObj(i -> backend.acquire(shared("a", 0).withWaitTime(LONG)))
+                .mapToObj(_ -> backend.acquire(shared("a", 0).withWaitTime(LONG)))
                 .toList();
         await().until(() -> redis.commands().zcard(redis.queue("a")) == MANY);
 

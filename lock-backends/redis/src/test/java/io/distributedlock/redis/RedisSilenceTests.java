@@ -93,14 +93,13 @@ class RedisSilenceTests extends ClosingTests {
         return Stream.of(
                 named(
                         "a claim with a long wait time",
-                        (backend, grant) -> backend.acquire(
-                                        claim(UUID.randomUUID().toString(), LONG, LONG))
+                        (backend, _) -> backend.acquire(claim(UUID.randomUUID().toString(), LONG, LONG))
                                 .thenApply(granted -> granted.isPresent())),
                 named(
                         "the renewal of a long lease",
                         (backend, grant) -> backend.renew(List.of(grant))
                                 .thenApply(renewals -> renewals.get(0) instanceof Renewal.Renewed)),
-                named("a health check", (backend, grant) -> backend.check().thenApply(status -> true)));
+                named("a health check", (backend, _) -> backend.check().thenApply(_ -> true)));
     }
 
     @ParameterizedTest

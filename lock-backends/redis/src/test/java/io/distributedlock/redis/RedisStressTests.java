@@ -278,7 +278,7 @@ class RedisStressTests extends AbstractRedisTests {
     private static Optional<Lease> ask(LockEngine engine, LockRequest request) {
         try {
             return engine.tryAcquire(request);
-        } catch (LockBackendException e) {
+        } catch (LockBackendException _) {
             return Optional.empty();
         }
     }
@@ -287,7 +287,7 @@ class RedisStressTests extends AbstractRedisTests {
     private static <T> T withRetries(Supplier<CompletableFuture<T>> call) {
         try {
             return call.get().join();
-        } catch (CompletionException e) {
+        } catch (CompletionException _) {
             return Retry.untilReply(call);
         }
     }

@@ -84,9 +84,9 @@ final class ClaimCreation {
                 requests.createParents(session.paths().parents());
         return CompletableFuture.allOf(parents.toArray(CompletableFuture[]::new))
                 // A client without permission to create a parent is rejected even if the parent exists.
-                .handle((all, failure) -> Optional.ofNullable(failure))
-                .thenCompose(
-                        failure -> failure.isEmpty() && parents.getFirst().join().isNoNode()
+                .handle((_, failure) -> Optional.ofNullable(failure))
+                .thenCompose(failure ->
+                        failure.isEmpty() && parents.getFirst().join().isNoNode()
                                 ? CompletableFuture.failedFuture(missingChroot())
                                 : create(attempt, failure.orElse(null)));
     }

@@ -27,7 +27,7 @@ final class HolderId {
                         .putLong(id.getLeastSignificantBits());
                 return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.array());
             }
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             // Not a UUID: encoded as a string below.
         }
         return TEXT + LockPaths.encode(holder);
@@ -41,7 +41,7 @@ final class HolderId {
             }
             ByteBuffer bytes = ByteBuffer.wrap(Base64.getUrlDecoder().decode(id));
             return bytes.remaining() == 2 * Long.BYTES ? new UUID(bytes.getLong(), bytes.getLong()).toString() : id;
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return id;
         }
     }

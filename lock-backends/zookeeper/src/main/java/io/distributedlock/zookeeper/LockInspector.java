@@ -57,7 +57,7 @@ final class LockInspector {
                 .map(claim -> requests.read(claim.path()).thenApply(reply -> describe(claim, reply, description)))
                 .toList();
         return CompletableFuture.allOf(reads.toArray(CompletableFuture[]::new))
-                .thenApply(all ->
+                .thenApply(_ ->
                         reads.stream().flatMap(read -> read.join().stream()).toList());
     }
 
@@ -100,7 +100,7 @@ final class LockInspector {
                 return stat == null
                         ? CompletableFuture.completedFuture(Optional.empty())
                         : requests.deleteAll(holders)
-                                .thenApply(deleted -> Optional.of(FencingTokens.forced(stat.getCzxid())));
+                                .thenApply(_ -> Optional.of(FencingTokens.forced(stat.getCzxid())));
             });
         });
     }
@@ -110,6 +110,6 @@ final class LockInspector {
             String name, BiFunction<Requests, String, CompletableFuture<Reply>> first) {
         String lock = paths.lock(name);
         CompletableFuture<Reply> upToDate = first.apply(requests, lock);
-        return requests.children(lock).thenCombine(upToDate, (seen, reply) -> new ClaimQueue(lock, seen.children()));
+        return requests.children(lock).thenCombine(upToDate, (seen, _) -> new ClaimQueue(lock, seen.children()));
     }
 }

@@ -43,7 +43,7 @@ final class LockNodeCache {
     }
 
     synchronized void claimed(String lock) {
-        Use use = claimed.computeIfAbsent(lock, unknown -> new Use());
+        Use use = claimed.computeIfAbsent(lock, _ -> new Use());
         use.claims++;
         use.exists |= idle.remove(lock) != null;
     }

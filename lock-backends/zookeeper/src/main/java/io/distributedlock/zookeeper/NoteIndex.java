@@ -51,7 +51,7 @@ final class NoteIndex {
 
     CompletableFuture<Reply> createBucket(String lock) {
         return requests.create(root(), CreateMode.PERSISTENT, new byte[0])
-                .thenCompose(root -> requests.create(bucket(lock), CreateMode.PERSISTENT, new byte[0]));
+                .thenCompose(_ -> requests.create(bucket(lock), CreateMode.PERSISTENT, new byte[0]));
     }
 
     /**
@@ -60,7 +60,7 @@ final class NoteIndex {
     CompletableFuture<Reply> add(String lock) {
         return createEntry(lock)
                 .thenCompose(entry -> entry.isNoNode()
-                        ? createBucket(lock).thenCompose(bucket -> createEntry(lock))
+                        ? createBucket(lock).thenCompose(_ -> createEntry(lock))
                         : CompletableFuture.completedFuture(entry));
     }
 

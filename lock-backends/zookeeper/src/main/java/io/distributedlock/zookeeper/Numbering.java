@@ -58,13 +58,13 @@ final class Numbering {
 
     /** Deletes overflowed claims first: they never get the lock, and a peer may keep them while it retries. */
     private CompletableFuture<Reply> replace(String lock, ClaimQueue drained) {
-        return requests.deleteAll(drained.overflowed()).thenCompose(deleted -> notes.restartNumbering(lock));
+        return requests.deleteAll(drained.overflowed()).thenCompose(_ -> notes.restartNumbering(lock));
     }
 
     /** Returns empty if the lock's node was deleted or replaced after the overflow. */
     private CompletableFuture<Optional<ClaimQueue>> oldQueue(String lock, long overflow) {
         CompletableFuture<Reply> synced = requests.sync(lock);
-        return requests.children(lock).thenCombine(synced, (reply, sync) -> {
+        return requests.children(lock).thenCombine(synced, (reply, _) -> {
             Stat stat = reply.stat();
             return stat == null || stat.getCzxid() > overflow
                     ? Optional.empty()

@@ -65,7 +65,7 @@ final class TurnWatch {
         CompletableFuture<?> own = mine.watch();
         return watch.set(session.requests())
                 .thenCombine(own, (reply, _) -> !reply.isNoNode())
-                .whenComplete((isThere, failure) -> {
+                .whenComplete((_, failure) -> {
                     if (failure != null) {
                         end();
                     }

@@ -54,7 +54,7 @@ final class ZooKeeperHealthCheck {
         CompletableFuture<Duration> roundTrip =
                 requests.sync("/").thenApply(reply -> Duration.ofNanos(System.nanoTime() - reply.sentNanos()));
         var _ = LockTrial.run(backend, claim)
-                .thenCombine(roundTrip, (taken, time) -> time)
+                .thenCombine(roundTrip, (_, time) -> time)
                 .whenComplete((time, failure) -> {
                     alarm.cancel();
                     if (failure != null) {

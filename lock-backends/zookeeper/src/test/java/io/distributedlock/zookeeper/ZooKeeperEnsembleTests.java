@@ -78,7 +78,7 @@ class ZooKeeperEnsembleTests {
         Renewal renewal = await().ignoreExceptions()
                 .until(() -> get(one.renew(List.of(grant))).get(0), reply -> !(reply instanceof Renewal.Unknown));
         assertThat(renewal).isInstanceOf(Renewal.Renewed.class);
-        assertThat(await().ignoreExceptions().until(() -> get(two.acquire(claim("held"))), x -> true))
+        assertThat(await().ignoreExceptions().until(() -> get(two.acquire(claim("held"))), _ -> true))
                 .isEmpty();
         assertThat(release(one, grant.claim())).isTrue();
         assertThat(grant(two, claim("held")).token()).isGreaterThan(grant.token());

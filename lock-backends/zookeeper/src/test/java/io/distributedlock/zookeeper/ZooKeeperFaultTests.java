@@ -356,7 +356,7 @@ class ZooKeeperFaultTests {
         return times == 0
                 ? release
                 : release.exceptionallyComposeAsync(
-                        failure -> withRetries(one.release(claim, Duration.ZERO), claim, times - 1),
+                        _ -> withRetries(one.release(claim, Duration.ZERO), claim, times - 1),
                         CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS));
     }
 

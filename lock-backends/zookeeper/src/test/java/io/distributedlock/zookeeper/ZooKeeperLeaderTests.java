@@ -69,7 +69,7 @@ class ZooKeeperLeaderTests {
     private static CompletableFuture<LockGrant> acquire(ZooKeeperLockBackend backend, LockClaim claim) {
         return backend.acquire(claim)
                 .thenApply(Optional::orElseThrow)
-                .exceptionallyComposeAsync(broken -> acquire(backend, claim));
+                .exceptionallyComposeAsync(_ -> acquire(backend, claim));
     }
 
     private static void prolong(AtomicLong end, Renewal renewal) {

@@ -69,7 +69,7 @@ class ZooKeeperLockBackendTests {
             List<CompletableFuture<Boolean>> done = new ArrayList<>();
             for (int i = batch; i < batch + BATCH; i++) {
                 LockClaim claim = claim("order:" + i);
-                done.add(one.acquire(claim).thenCompose(granted -> one.release(claim, Duration.ZERO)));
+                done.add(one.acquire(claim).thenCompose(_ -> one.release(claim, Duration.ZERO)));
             }
             for (CompletableFuture<Boolean> released : done) {
                 assertThat(get(released)).isTrue();

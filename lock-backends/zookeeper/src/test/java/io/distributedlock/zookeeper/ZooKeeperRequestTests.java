@@ -316,7 +316,7 @@ class ZooKeeperRequestTests {
             release(one, holder);
             second.token();
 
-            careful.release(second.claim(), Duration.ZERO).handle((released, refused) -> null);
+            careful.release(second.claim(), Duration.ZERO).handle((_, _) -> null);
 
             third.token();
             careful.close();

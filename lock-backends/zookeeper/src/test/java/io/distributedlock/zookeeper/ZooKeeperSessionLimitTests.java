@@ -56,7 +56,7 @@ class ZooKeeperSessionLimitTests {
             wanted.add(one.acquire(waitingClaim(longName(i))));
         }
         for (CompletableFuture<Optional<LockGrant>> caller : wanted) {
-            get(caller.exceptionally(refused -> Optional.empty()));
+            get(caller.exceptionally(_ -> Optional.empty()));
         }
         long session = one.session();
         server.endSession(session);
@@ -102,7 +102,7 @@ class ZooKeeperSessionLimitTests {
     private List<LockClaim> takeAllThatFit(IntFunction<String> names) throws Exception {
         List<LockClaim> held = new ArrayList<>();
         LockClaim next = claim(names.apply(0));
-        while (get(one.acquire(next).handle((granted, refused) -> refused == null))) {
+        while (get(one.acquire(next).handle((_, refused) -> refused == null))) {
             held.add(next);
             next = claim(names.apply(held.size()));
         }

@@ -64,7 +64,7 @@ class ZooKeeperStormTests implements StormTests {
     private static List<String> children(ApplicationClient client, String path) throws Exception {
         try {
             return client.curator().getChildren().forPath(path);
-        } catch (KeeperException.NoNodeException removed) {
+        } catch (KeeperException.NoNodeException _) {
             return List.of();
         } catch (KeeperException.ConnectionLossException | KeeperException.SessionExpiredException e) {
             return List.of(e.toString()); // the storm repeats the query

@@ -107,7 +107,7 @@ public final class FenceWatch implements AutoCloseable {
 
     @Override
     public void close() {
-        keys().forEach(key -> WATCHES.computeIfPresent(key, (same, watches) -> {
+        keys().forEach(key -> WATCHES.computeIfPresent(key, (_, watches) -> {
             List<FenceWatch> others =
                     watches.stream().filter(watch -> watch != this).toList();
             return others.isEmpty() ? null : others;

@@ -73,10 +73,10 @@ public final class GroupRelease {
         }
         // A batch that is already complete did not wait for the store, so it cannot throttle the next one.
         boolean isPaced = !batch.isDone();
-        return batch.handle((done, failure) -> failure == null
+        return batch.handle((_, failure) -> failure == null
                         && sent.stream().noneMatch(reply -> Blocking.join(reply) == ReleaseOutcome.UNKNOWN))
                 .thenCompose(replies -> releaseAsync(leases.subList(0, end), isPaced && replies ? AT_ONCE : end))
-                .thenCompose(rest -> batch);
+                .thenCompose(_ -> batch);
     }
 
     private static CompletableFuture<ReleaseOutcome> send(Lease lease) {

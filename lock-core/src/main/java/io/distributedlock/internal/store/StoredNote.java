@@ -63,7 +63,7 @@ public record StoredNote(long token, LockInfo.@Nullable Note note) {
             LockInfo.Note note =
                     field[3].isEmpty() ? null : new LockInfo.Note(field[3], Long.parseLong(field[1]), since);
             return new StoredNote(Long.parseLong(field[0]), note);
-        } catch (NumberFormatException | IndexOutOfBoundsException damaged) {
+        } catch (NumberFormatException | IndexOutOfBoundsException _) {
             // Without a cause, because messages quote the root cause.
             throw new IllegalArgumentException("its note cannot be read. If it was edited, delete it from the store."
                     + " A job has two such records: delete both");

@@ -1,6 +1,5 @@
 package io.distributedlock.spi.queue;
 
-import java.util.SequencedSet;
 import io.distributedlock.spi.queue.QueueChange.PendingStep;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -10,6 +9,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -97,7 +97,7 @@ final class PendingChanges {
     }
 
     synchronized void finished(QueueChange change) {
-        running.computeIfPresent(change.name, (name, count) -> count == 1 ? null : count - 1);
+        running.computeIfPresent(change.name, (_, count) -> count == 1 ? null : count - 1);
         change.isFinished = true;
         if (change.state() == QueueChange.State.DONE) {
             suspects.remove(change.name);

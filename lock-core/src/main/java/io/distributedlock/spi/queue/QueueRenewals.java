@@ -33,8 +33,7 @@ final class QueueRenewals {
         Map<QueueStripe, SortedSet<String>> names = new LinkedHashMap<>();
         for (LockGrant grant : grants) {
             String name = grant.claim().name();
-            names.computeIfAbsent(backend.stripe(name), stripe -> new TreeSet<>())
-                    .add(name);
+            names.computeIfAbsent(backend.stripe(name), _ -> new TreeSet<>()).add(name);
         }
         names.forEach((stripe, sorted) -> {
             List<String> all = List.copyOf(sorted);
@@ -57,7 +56,7 @@ final class QueueRenewals {
         Renewal unknown =
                 new Renewal.Unknown(new TimeoutException("No reply within " + Durations.format(BATCH_TIMEOUT)));
         return replies.thenApply(
-                all -> renewals.stream().map(renewal -> renewal.getNow(unknown)).toList());
+                _ -> renewals.stream().map(renewal -> renewal.getNow(unknown)).toList());
     }
 
     private CompletableFuture<Renewal> enqueueRenewal(LockGrant grant) {

@@ -62,7 +62,7 @@ public record LockTrial(Duration roundTrip, Optional<LockGrant> grant) {
                     CompletableFuture<Boolean> released = backend.release(claim, Duration.ZERO);
                     return failure != null
                             ? CompletableFuture.<LockTrial>failedFuture(failure)
-                            : released.thenApply(had -> new LockTrial(roundTrip, grant));
+                            : released.thenApply(_ -> new LockTrial(roundTrip, grant));
                 })
                 .thenCompose(trial -> trial);
     }
@@ -79,15 +79,13 @@ public record LockTrial(Duration roundTrip, Optional<LockGrant> grant) {
         LockClaim first = claim(name, Trials.HEALTH_CHECK).shared(2);
         LockClaim second = claim(name, Trials.HEALTH_CHECK).shared(2);
         LockClaim next = claim(name, Trials.HEALTH_CHECK).shared(2).withWaitTime(LEASE);
-        return backend.acquire(first)
-                .thenCompose(grant -> backend.acquire(second))
-                .thenCompose(grant -> {
-                    CompletableFuture<Optional<LockGrant>> waiting = backend.acquire(next);
-                    return backend.inspect(name) // replies once the claim is queued
-                            .thenCompose(queued -> backend.release(first, Duration.ZERO))
-                            .thenCompose(had -> backend.release(second, Duration.ZERO))
-                            .thenCompose(had -> backend.release(next, Duration.ZERO))
-                            .thenCombine(waiting, (nextHad, ended) -> nextHad);
-                });
+        return backend.acquire(first).thenCompose(_ -> backend.acquire(second)).thenCompose(_ -> {
+            CompletableFuture<Optional<LockGrant>> waiting = backend.acquire(next);
+            return backend.inspect(name) // replies once the claim is queued
+                    .thenCompose(_ -> backend.release(first, Duration.ZERO))
+                    .thenCompose(_ -> backend.release(second, Duration.ZERO))
+                    .thenCompose(_ -> backend.release(next, Duration.ZERO))
+                    .thenCombine(waiting, (nextHad, _) -> nextHad);
+        });
     }
 }

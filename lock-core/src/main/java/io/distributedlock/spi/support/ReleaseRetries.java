@@ -102,7 +102,7 @@ public final class ReleaseRetries {
         }
         return CompletableFuture.completedFuture(release.request)
                 .thenCompose(request -> request.get())
-                .whenComplete((had, failure) -> {
+                .whenComplete((_, failure) -> {
                     if (failure != null) {
                         retryLater(release, nextBackoff);
                     }

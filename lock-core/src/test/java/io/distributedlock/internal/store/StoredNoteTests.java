@@ -20,7 +20,7 @@ class StoredNoteTests {
         CompletableFuture<StoredNote> result = StoredNote.change(
                 () -> completedFuture(new Versioned<>(reads.next(), 0)),
                 note -> note.leftBy(7, "stale"),
-                note -> completedFuture(false));
+                _ -> completedFuture(false));
 
         assertThat(result).isCompletedWithValue(ofALaterHolder);
     }
@@ -30,7 +30,7 @@ class StoredNoteTests {
         CompletableFuture<StoredNote> result = StoredNote.change(
                 () -> completedFuture(new Versioned<>(StoredNote.NONE, 0)),
                 note -> note.leftBy(7, "text"),
-                note -> completedFuture(false));
+                _ -> completedFuture(false));
 
         assertThat(result).failsWithin(Duration.ZERO).withThrowableThat().withMessageContaining("refused 50 writes");
     }

@@ -122,7 +122,7 @@ class ErrorTests {
                 while (!tasks.isEmpty()) {
                     try {
                         tasks.remove().run();
-                    } catch (OutOfMemoryError e) {
+                    } catch (OutOfMemoryError _) {
                         // An executor replaces its thread.
                     }
                 }

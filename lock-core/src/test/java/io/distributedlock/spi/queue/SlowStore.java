@@ -160,7 +160,7 @@ final class SlowStore extends TestTimer implements Environment {
                         mainTurn.release();
                         awaitTurn();
                     }
-                } catch (IllegalStateException closed) {
+                } catch (IllegalStateException _) {
                     // The test has ended.
                 }
             });

@@ -74,7 +74,7 @@ record LockUrl(String path, @Nullable String query) {
         String decoded;
         try {
             decoded = StringUtils.uriDecode(encoded, UTF_8);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             throw ambiguous("a '%' is not followed by two hexadecimal digits");
         }
         if (decoded.indexOf(REPLACEMENT_CHARACTER) >= 0

@@ -111,7 +111,7 @@ record PlainMarks(JdbcTemplate jdbc, String table) {
                     find.setLong(1, time.toEpochMilli());
                     find.setMaxRows(limit);
                 },
-                (row, number) -> row.getString(1));
+                (row, _) -> row.getString(1));
     }
 
     /** Checks the time again, because a mark may have been used since it was selected. */

@@ -3,9 +3,9 @@ package io.distributedlock.internal.advice;
 import io.distributedlock.fencing.Fence;
 import io.distributedlock.internal.aop.FenceInterceptor;
 import io.distributedlock.internal.aop.LockPointcut;
-import io.distributedlock.internal.transaction.SurroundingTransaction;
 import io.distributedlock.internal.declaration.LockedMethod;
 import io.distributedlock.internal.declaration.LockedMethods;
+import io.distributedlock.internal.transaction.SurroundingTransaction;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -130,7 +130,7 @@ public final class FencePostProcessor
             throw method.invalid(
                     "guarantee = CORRECTNESS needs one Fence bean, and there are several: " + e.getBeanNamesFound(),
                     "Mark one of them as @Primary, or set fencing = MANUAL and enter the right one in the method");
-        } catch (NoSuchBeanDefinitionException e) {
+        } catch (NoSuchBeanDefinitionException _) {
             throw method.invalid(
                     "guarantee = CORRECTNESS needs a Fence bean, and there is none",
                     "Define one DataSource, or mark one as @Primary, to get a JdbcFence; or define a Fence bean");

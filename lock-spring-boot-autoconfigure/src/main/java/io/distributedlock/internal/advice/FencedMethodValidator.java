@@ -2,8 +2,8 @@ package io.distributedlock.internal.advice;
 
 import io.distributedlock.internal.aop.LockInterceptor;
 import io.distributedlock.internal.aop.LockPointcut;
-import io.distributedlock.internal.transaction.SurroundingTransaction;
 import io.distributedlock.internal.declaration.LockedMethod;
+import io.distributedlock.internal.transaction.SurroundingTransaction;
 import java.util.Arrays;
 import java.util.List;
 import org.springframework.aop.Advisor;

@@ -1,13 +1,13 @@
 package io.distributedlock.internal.aop;
 
-import io.distributedlock.internal.transaction.Leases;
-import io.distributedlock.internal.transaction.LockScope;
 import io.distributedlock.LeaseGroup;
 import io.distributedlock.LockCall;
 import io.distributedlock.LockManager;
 import io.distributedlock.internal.declaration.LockedMethod;
 import io.distributedlock.internal.lease.CallOptions.Origin;
 import io.distributedlock.internal.lease.EngineWiring;
+import io.distributedlock.internal.transaction.Leases;
+import io.distributedlock.internal.transaction.LockScope;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 

@@ -49,7 +49,7 @@ final class AsyncRequestAttributes extends ServletRequestAttributes {
             current.registerDestructionCallback(KEY, created::dispatchEnded, SCOPE_REQUEST);
             current.setAttribute(KEY, created, SCOPE_REQUEST);
             return created;
-        } catch (IllegalStateException dispatchHasEnded) {
+        } catch (IllegalStateException _) { // dispatch has ended
             return current;
         }
     }

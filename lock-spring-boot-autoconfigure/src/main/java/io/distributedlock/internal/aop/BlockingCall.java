@@ -1,19 +1,19 @@
 package io.distributedlock.internal.aop;
 
-import io.distributedlock.internal.transaction.Leases;
-import io.distributedlock.internal.transaction.LockScope;
-import io.distributedlock.internal.transaction.SurroundingTransaction;
-import io.distributedlock.LockRequest;
-import io.distributedlock.LockManager;
-import java.util.List;
 import io.distributedlock.LockBackendException;
+import io.distributedlock.LockManager;
 import io.distributedlock.LockNotAcquiredException;
+import io.distributedlock.LockRequest;
 import io.distributedlock.internal.Blocking;
 import io.distributedlock.internal.declaration.CompletionType;
 import io.distributedlock.internal.declaration.LockedMethod;
 import io.distributedlock.internal.jpa.FreshReads;
 import io.distributedlock.internal.jpa.FreshReads.Transaction;
 import io.distributedlock.internal.lease.CallOptions.Origin;
+import io.distributedlock.internal.transaction.Leases;
+import io.distributedlock.internal.transaction.LockScope;
+import io.distributedlock.internal.transaction.SurroundingTransaction;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A call whose thread blocks until the locks are granted, and holds them until the method has finished. */
@@ -32,9 +32,7 @@ record BlockingCall(GuardedInvocation invocation) {
         FreshReads reads = freshReadsDue(transaction);
         Leases leases;
         try {
-            leases = invocation
-                    .options(this::origin)
-                    .applyTo(this::acquire);
+            leases = invocation.options(this::origin).applyTo(this::acquire);
         } catch (LockNotAcquiredException e) {
             return invocation.onContention(e);
         } catch (LockBackendException e) {
@@ -94,6 +92,7 @@ record BlockingCall(GuardedInvocation invocation) {
         return new Leases(
                 requests.size() == 1
                         ? List.of(MockedBeans.requireStubbed(manager.acquire(requests.getFirst()), "acquire"))
-                        : MockedBeans.requireStubbed(manager.acquireAll(requests), "acquireAll").leases());
+                        : MockedBeans.requireStubbed(manager.acquireAll(requests), "acquireAll")
+                                .leases());
     }
 }

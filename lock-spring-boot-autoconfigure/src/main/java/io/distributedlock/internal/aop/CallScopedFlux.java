@@ -21,7 +21,7 @@ final class CallScopedFlux<T> extends FluxOperator<T, T> {
 
     @Override
     public void subscribe(CoreSubscriber<? super T> subscriber) {
-        try (AsyncCall.Scope scope = call.ensureEntered()) {
+        try (AsyncCall.Scope _ = call.ensureEntered()) {
             source.subscribe(new Boundary<>(subscriber, call));
         }
     }
@@ -45,35 +45,35 @@ final class CallScopedFlux<T> extends FluxOperator<T, T> {
         @Override
         public void onSubscribe(Subscription subscription) {
             upstream = subscription;
-            try (AsyncCall.Scope scope = call.leave()) {
+            try (AsyncCall.Scope _ = call.leave()) {
                 downstream.onSubscribe(this);
             }
         }
 
         @Override
         public void onNext(T next) {
-            try (AsyncCall.Scope scope = call.leave()) {
+            try (AsyncCall.Scope _ = call.leave()) {
                 downstream.onNext(next);
             }
         }
 
         @Override
         public void onError(Throwable failure) {
-            try (AsyncCall.Scope scope = call.leave()) {
+            try (AsyncCall.Scope _ = call.leave()) {
                 downstream.onError(failure);
             }
         }
 
         @Override
         public void onComplete() {
-            try (AsyncCall.Scope scope = call.leave()) {
+            try (AsyncCall.Scope _ = call.leave()) {
                 downstream.onComplete();
             }
         }
 
         @Override
         public void request(long count) {
-            try (AsyncCall.Scope scope = call.ensureEntered()) {
+            try (AsyncCall.Scope _ = call.ensureEntered()) {
                 upstream.request(count);
             }
         }

@@ -44,7 +44,7 @@ final class CoroutineElement extends AbstractCoroutineContextElement
         if (running == null) {
             stopped.complete(null);
         } else {
-            running.invokeOnCompletion(end -> {
+            running.invokeOnCompletion(_ -> {
                 stopped.complete(null);
                 return Unit.INSTANCE;
             });

@@ -1,15 +1,15 @@
 package io.distributedlock.internal.aop;
 
-import io.distributedlock.internal.transaction.Leases;
-import io.distributedlock.internal.transaction.LockScope;
-import io.distributedlock.internal.transaction.SurroundingTransaction;
-import io.distributedlock.internal.transaction.CommitCheck;
 import io.distributedlock.Lease;
 import io.distributedlock.fencing.Fence;
 import io.distributedlock.internal.declaration.LockedMethod;
 import io.distributedlock.internal.declaration.LockedMethods;
 import io.distributedlock.internal.jpa.FreshReads;
 import io.distributedlock.internal.jpa.FreshReads.Transaction;
+import io.distributedlock.internal.transaction.CommitCheck;
+import io.distributedlock.internal.transaction.Leases;
+import io.distributedlock.internal.transaction.LockScope;
+import io.distributedlock.internal.transaction.SurroundingTransaction;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.distributedlock.internal.aop;
 
-import io.distributedlock.internal.transaction.Leases;
-import io.distributedlock.internal.transaction.LockScope;
-import io.distributedlock.internal.transaction.SurroundingTransaction;
 import io.distributedlock.LeaseGroup;
 import io.distributedlock.LockBackendException;
 import io.distributedlock.LockLostException;
 import io.distributedlock.LockNotAcquiredException;
 import io.distributedlock.internal.Blocking;
 import io.distributedlock.internal.declaration.LockedMethod;
+import io.distributedlock.internal.transaction.Leases;
+import io.distributedlock.internal.transaction.LockScope;
+import io.distributedlock.internal.transaction.SurroundingTransaction;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -54,9 +54,9 @@ final class FutureCall {
             transaction.refuseToJoin(invocation.locked(), invocation.targetClass());
         }
         AsyncCall call = AsyncCall.start(invocation, ListenerContainers.origin());
-        call.granted().whenCompleteAsync((leases, failure) -> granted(call, leases), threads);
+        call.granted().whenCompleteAsync((leases, _) -> granted(call, leases), threads);
         // A caller that cancels the future, or lets it time out, no longer wants the locks.
-        result.whenComplete((value, failure) -> call.granted().cancel(true));
+        result.whenComplete((_, _) -> call.granted().cancel(true));
         return result;
     }
 
@@ -123,9 +123,9 @@ final class FutureCall {
             CompletableFuture<?> ofMethod = running.futures().ended();
             // If advice or a commit has ended the call before its method, the caller does not wait for the release.
             boolean awaitsRelease = ofMethod.isDone();
-            CompletableFuture<?> released = ofMethod.thenCompose(ended -> release(scope, watch, failure));
-            CompletableFuture<?> delivered = (awaitsRelease ? released : work.end())
-                    .whenCompleteAsync((done, never) -> complete(value, thrown), later);
+            CompletableFuture<?> released = ofMethod.thenCompose(_ -> release(scope, watch, failure));
+            CompletableFuture<?> delivered =
+                    (awaitsRelease ? released : work.end()).whenCompleteAsync((_, _) -> complete(value, thrown), later);
             // Until then, a request could not tell that it has used a lock.
             CompletableFuture.allOf(released, delivered).whenComplete((_, _) -> WORKING.add(-counts));
         });
@@ -145,11 +145,10 @@ final class FutureCall {
         if (watch != null) {
             watch.close();
         }
-        return (failure instanceof CancellationException ? scope.cancel() : scope.commitsEnded())
-                .thenCompose(committed -> {
-                    scope.end();
-                    return scope.leases().releaseAsync();
-                });
+        return (failure instanceof CancellationException ? scope.cancel() : scope.commitsEnded()).thenCompose(_ -> {
+            scope.end();
+            return scope.leases().releaseAsync();
+        });
     }
 
     private void interrupt(FutureWork work, Executor later) {

@@ -17,7 +17,7 @@ record FutureWork(
 
     /** Invokes the method on the calling thread. */
     static FutureWork start(AsyncCall call, RunningCall running) {
-        try (AsyncCall.Scope onThread = call.enter()) {
+        try (AsyncCall.Scope _ = call.enter()) {
             Object returned = running.run(() ->
                     GuardedInvocation.proceedElsewhere(running.invocation().call()));
             return new FutureWork(call, running, returned, Futures.ofResult(returned));
@@ -33,7 +33,7 @@ record FutureWork(
     void interrupt() {
         if (isAdviceRunning()) {
             var _ = running.scope().cancel(); // the advice may turn the cancellation into another outcome
-            try (AsyncCall.Scope onThread = call.enter()) { // it reacts on this thread, as part of the call
+            try (AsyncCall.Scope _ = call.enter()) { // it reacts on this thread, as part of the call
                 running.futures().cancel();
             }
         }

@@ -46,7 +46,7 @@ final class Futures {
             if (work instanceof Future<?> future) {
                 future.cancel(true);
             }
-        } catch (UnsupportedOperationException minimalStage) {
+        } catch (UnsupportedOperationException _) {
             // Nothing can stop it.
         }
     }

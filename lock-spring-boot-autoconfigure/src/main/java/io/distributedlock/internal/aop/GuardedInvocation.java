@@ -1,6 +1,5 @@
 package io.distributedlock.internal.aop;
 
-import io.distributedlock.internal.transaction.SurroundingTransaction;
 import io.distributedlock.LockBackendException;
 import io.distributedlock.LockManager;
 import io.distributedlock.LockNotAcquiredException;
@@ -10,6 +9,7 @@ import io.distributedlock.internal.declaration.LockedMethod;
 import io.distributedlock.internal.job.Firing;
 import io.distributedlock.internal.lease.CallOptions;
 import io.distributedlock.internal.lease.EngineWiring;
+import io.distributedlock.internal.transaction.SurroundingTransaction;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package io.distributedlock.internal.aop;
 
-import io.distributedlock.internal.transaction.OpenTransactions;
 import io.distributedlock.internal.lease.CallOptions.Origin;
+import io.distributedlock.internal.transaction.OpenTransactions;
 import java.lang.StackWalker.StackFrame;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -47,7 +47,8 @@ public final class ListenerContainers {
         if (origin == Origin.OTHER) {
             return threads;
         }
-        return task -> threads.execute(() -> ScopedValue.where(CONTINUED, origin).run(task));
+        return task ->
+                threads.execute(() -> ScopedValue.where(CONTINUED, origin).run(task));
     }
 
     /** Returns the origin of a call on this thread, which may also continue the asynchronous call of a listener. */

@@ -1,6 +1,5 @@
 package io.distributedlock.internal.aop;
 
-import io.distributedlock.internal.transaction.SurroundingTransaction;
 import io.distributedlock.LockListener;
 import io.distributedlock.LockRequest;
 import io.distributedlock.internal.declaration.LockManagers;
@@ -8,6 +7,7 @@ import io.distributedlock.internal.declaration.LockedMethod;
 import io.distributedlock.internal.declaration.LockedMethods;
 import io.distributedlock.internal.declaration.ProxyRules;
 import io.distributedlock.internal.job.JobRuns;
+import io.distributedlock.internal.transaction.SurroundingTransaction;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;

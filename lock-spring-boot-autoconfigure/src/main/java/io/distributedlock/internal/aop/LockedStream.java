@@ -1,13 +1,13 @@
 package io.distributedlock.internal.aop;
 
-import io.distributedlock.internal.transaction.Leases;
-import io.distributedlock.internal.transaction.LockScope;
-import io.distributedlock.internal.transaction.SurroundingTransaction;
-import io.distributedlock.internal.transaction.ReactiveTransactions;
 import io.distributedlock.LockLostException;
 import io.distributedlock.internal.declaration.CompletionType;
 import io.distributedlock.internal.declaration.LockedMethod;
 import io.distributedlock.internal.lease.EngineWiring.TakesTurns;
+import io.distributedlock.internal.transaction.Leases;
+import io.distributedlock.internal.transaction.LockScope;
+import io.distributedlock.internal.transaction.ReactiveTransactions;
+import io.distributedlock.internal.transaction.SurroundingTransaction;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -84,7 +84,7 @@ final class LockedStream {
             }));
         }
         if (locked.throwsOnLoss() && locked.completion() == CompletionType.FLUX) {
-            work = work.doOnNext(next -> ensureHeld());
+            work = work.doOnNext(_ -> ensureHeld());
         }
         if (locked.completion() == CompletionType.FLUX) {
             work = givingUpTurns(work);

@@ -1,9 +1,9 @@
 package io.distributedlock.internal.aop;
 
-import io.distributedlock.internal.transaction.Leases;
 import io.distributedlock.LeaseGroup;
 import io.distributedlock.LockBackendException;
 import io.distributedlock.LockNotAcquiredException;
+import io.distributedlock.internal.transaction.Leases;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
@@ -37,7 +37,7 @@ final class LockedSubscription {
                 .onErrorResume(LockNotAcquiredException.class, cause -> Mono.just(contended(cause)))
                 .onErrorResume(LockBackendException.class, cause -> Mono.just(afterStoreFailure(cause)))
                 .flatMapMany(Function.identity())
-                .doFinally(end -> abandon());
+                .doFinally(_ -> abandon());
     }
 
     private void await(MonoSink<LeaseGroup> sink) {

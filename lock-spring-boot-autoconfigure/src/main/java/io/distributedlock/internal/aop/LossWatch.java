@@ -1,8 +1,8 @@
 package io.distributedlock.internal.aop;
 
-import io.distributedlock.internal.transaction.Leases;
 import io.distributedlock.Lease;
 import io.distributedlock.LossReason;
+import io.distributedlock.internal.transaction.Leases;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

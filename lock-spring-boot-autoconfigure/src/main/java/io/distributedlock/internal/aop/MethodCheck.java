@@ -1,8 +1,8 @@
 package io.distributedlock.internal.aop;
 
+import io.distributedlock.internal.declaration.LockedMethod;
 import io.distributedlock.internal.transaction.Leases;
 import io.distributedlock.internal.transaction.LockScope;
-import io.distributedlock.internal.declaration.LockedMethod;
 import java.util.Collections;
 import java.util.Set;
 import java.util.WeakHashMap;

@@ -28,7 +28,7 @@ final class MethodFutures {
     CompletableFuture<?> ended() {
         return CompletableFuture.allOf(futures.stream()
                 .filter(future -> !isDone(future))
-                .map(future -> Futures.of(future).exceptionally(failure -> null))
+                .map(future -> Futures.of(future).exceptionally(_ -> null))
                 .toArray(CompletableFuture<?>[]::new));
     }
 

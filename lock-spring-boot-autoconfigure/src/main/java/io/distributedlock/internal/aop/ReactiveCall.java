@@ -1,9 +1,9 @@
 package io.distributedlock.internal.aop;
 
-import io.distributedlock.internal.transaction.ReactiveTransactions;
 import io.distributedlock.internal.declaration.CompletionType;
 import io.distributedlock.internal.declaration.LockedMethod;
 import io.distributedlock.internal.lease.CallOptions.Origin;
+import io.distributedlock.internal.transaction.ReactiveTransactions;
 import java.lang.reflect.Method;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -84,7 +84,7 @@ record ReactiveCall(GuardedInvocation invocation, CallThreads threads, CallerCon
         if (around == null) {
             return new LockedSubscription(call, start(subscriber), subscriberThreads).run();
         }
-        try (AsyncCall.Scope scope = around.enter()) {
+        try (AsyncCall.Scope _ = around.enter()) {
             return new LockedSubscription(call, start(subscriber), subscriberThreads).run();
         }
     }

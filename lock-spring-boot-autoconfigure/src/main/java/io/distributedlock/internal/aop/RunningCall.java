@@ -1,11 +1,11 @@
 package io.distributedlock.internal.aop;
 
-import io.distributedlock.internal.transaction.Leases;
-import io.distributedlock.internal.transaction.LockScope;
-import io.distributedlock.internal.transaction.SurroundingTransaction;
 import io.distributedlock.Lease;
 import io.distributedlock.LockLostException;
 import io.distributedlock.LossReason;
+import io.distributedlock.internal.transaction.Leases;
+import io.distributedlock.internal.transaction.LockScope;
+import io.distributedlock.internal.transaction.SurroundingTransaction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,6 +1,5 @@
 package io.distributedlock.internal.aop;
 
-import io.distributedlock.internal.transaction.SurroundingTransaction;
 import io.distributedlock.LockBackendException;
 import io.distributedlock.LockNotAcquiredException;
 import io.distributedlock.LockRequest;
@@ -11,6 +10,7 @@ import io.distributedlock.internal.job.Firing;
 import io.distributedlock.internal.job.JobBody;
 import io.distributedlock.internal.job.JobRuns;
 import io.distributedlock.internal.lease.CallOptions;
+import io.distributedlock.internal.transaction.SurroundingTransaction;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,8 +1,8 @@
 package io.distributedlock.internal.aop;
 
-import io.distributedlock.internal.transaction.LockScope;
 import io.distributedlock.internal.declaration.CompletionType;
 import io.distributedlock.internal.declaration.LockedMethod;
+import io.distributedlock.internal.transaction.LockScope;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.aopalliance.intercept.MethodInvocation;
@@ -66,7 +66,7 @@ final class StreamMethod {
     }
 
     private Publisher<Object> unlessEnded(Start start) {
-        try (AsyncCall.Scope onThread = async.enter()) {
+        try (AsyncCall.Scope _ = async.enter()) {
             if (async.isCancelled()) {
                 return Flux.never();
             }
@@ -79,8 +79,7 @@ final class StreamMethod {
 
     private Publisher<Object> start(ProxyMethodInvocation proxied) throws Throwable {
         proxied.setUserAttribute(IS_LOCKED, scope.locked());
-        return ScopedValue.where(STARTING, new Starting(scope.locked(), scope))
-                .call(() -> proceed(proxied));
+        return ScopedValue.where(STARTING, new Starting(scope.locked(), scope)).call(() -> proceed(proxied));
     }
 
     private Publisher<Object> proceed(ProxyMethodInvocation proxied) throws Throwable {

@@ -109,7 +109,7 @@ public final class TenantCheck implements BeanPostProcessor {
             Object present = bean.get();
             try {
                 return present == null || varies ? null : choice.apply(present);
-            } catch (RuntimeException noTenant) {
+            } catch (RuntimeException _) { // no tenant
                 return null;
             }
         }

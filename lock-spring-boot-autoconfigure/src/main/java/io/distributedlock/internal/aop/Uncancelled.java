@@ -59,7 +59,7 @@ final class Uncancelled<T> extends BaseSubscriber<T> {
             return;
         }
         limits.add(stop.doOnSuccess(_ -> cancel()).subscribe());
-        limits.add(Mono.delay(left).subscribe(over -> {
+        limits.add(Mono.delay(left).subscribe(_ -> {
             cancel();
             log.warn("{} is stopped halfway: its caller has cancelled it, and it has run for a minute", name);
         }));

@@ -181,7 +181,7 @@ final class PinnedDatabase extends AbstractDataSource {
                 int previous = connection.getNetworkTimeout();
                 connection.setNetworkTimeout(Runnable::run, millis);
                 return previous;
-            } catch (SQLFeatureNotSupportedException embedded) {
+            } catch (SQLFeatureNotSupportedException _) { // embedded
                 return 0;
             }
         }

@@ -67,7 +67,7 @@ public final class JobSchedule {
                                     : StringUtils.parseTimeZoneString(zone).toZoneId()));
                 }
             }
-        } catch (RuntimeException onceOrInvalid) {
+        } catch (RuntimeException _) { // once or invalid
             return null;
         }
         if (schedules.isEmpty() || periods.size() > 1 || (!periods.isEmpty() && !crons.isEmpty())) {

@@ -56,7 +56,7 @@ record LockDeclaration(List<NameTemplate> names, @Nullable Expression condition,
     private static boolean isAuto(String minHoldTime, MethodExpressions expressions) {
         try {
             return expressions.resolvePlaceholders(minHoldTime).strip().equalsIgnoreCase(AUTO);
-        } catch (IllegalArgumentException reportedWithTheDuration) {
+        } catch (IllegalArgumentException _) { // reported with the duration
             return false;
         }
     }

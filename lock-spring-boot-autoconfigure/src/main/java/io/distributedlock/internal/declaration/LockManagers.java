@@ -49,7 +49,7 @@ public final class LockManagers implements SmartInitializingSingleton {
     private NamedBeanHolder<LockManager> chosen(LockedMethod locked) {
         try {
             return beanFactory.resolveNamedBean(LockManager.class);
-        } catch (NoUniqueBeanDefinitionException e) {
+        } catch (NoUniqueBeanDefinitionException _) {
             throw locked.invalid(
                     "there are several LockManager beans: " + names(),
                     "Set manager to one of them, or mark one as @Primary");

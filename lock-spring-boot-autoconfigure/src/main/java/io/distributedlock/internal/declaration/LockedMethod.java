@@ -172,7 +172,7 @@ public final class LockedMethod {
                     .flatMap(declaration -> declaration.requests(noCall))
                     .toList();
             return locks.size() == 1 ? Optional.of(locks.getFirst()) : Optional.empty();
-        } catch (IllegalArgumentException dependsOnCall) {
+        } catch (IllegalArgumentException _) { // it depends on the call
             return Optional.empty();
         }
     }
@@ -189,7 +189,8 @@ public final class LockedMethod {
 
     /** A loop over such calls reaches each name at another time on each instance. */
     private void rejectJobForEachArgument() {
-        if (method.getParameterCount() > 0 && declarations.getFirst().templates().anyMatch(USES_ARGUMENT.asPredicate())) {
+        if (method.getParameterCount() > 0
+                && declarations.getFirst().templates().anyMatch(USES_ARGUMENT.asPredicate())) {
             throw new InvalidLockException(
                     method,
                     "it has no schedule, so its runs are not recorded, and an instance that calls it over 30 s after"

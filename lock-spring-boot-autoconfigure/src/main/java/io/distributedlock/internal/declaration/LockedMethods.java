@@ -28,7 +28,7 @@ public final class LockedMethods {
     private final Map<MethodClassKey, Optional<LockedMethod>> methods = new ConcurrentHashMap<>();
     private final Map<Class<?>, Boolean> classes = new ConcurrentHashMap<>();
     private final Set<String> names = ConcurrentHashMap.newKeySet();
-    private volatile Consumer<LockedMethod> scheduledCheck = locked -> {};
+    private volatile Consumer<LockedMethod> scheduledCheck = _ -> {};
 
     public LockedMethods(ConfigurableListableBeanFactory beanFactory, LockManagers managers) {
         this.beanFactory = beanFactory;

@@ -63,7 +63,7 @@ public final class ForcedRelease {
     public static void endMinHoldTime(LockEngine engine, String name, Consumer<String> warnings) {
         try {
             engine.forceRelease(name);
-        } catch (UnsupportedOperationException cannotForce) {
+        } catch (UnsupportedOperationException _) {
             // The lock may be meant for the store of another manager.
         } catch (LockBackendException e) {
             warnings.accept(e.getMessage() + ". It has no holder there, but a minHoldTime may keep it taken");
@@ -74,7 +74,7 @@ public final class ForcedRelease {
     private static void enter(Fence marks, String resource, FencingToken token, Consumer<String> warnings) {
         try {
             marks.enter(resource, token);
-        } catch (StaleTokenException nextHolderHasEntered) {
+        } catch (StaleTokenException _) {
             // The next holder's token already fences off the former holder.
         } catch (RuntimeException e) {
             String warning = "Could not enter the fence after force-releasing lock '%s' (resource '%s'). %s"

@@ -112,7 +112,7 @@ record Database(
         Savepoint before = Tables.savepoint(session, connection);
         try {
             return query(connection, query, parameters);
-        } catch (SQLException e) {
+        } catch (SQLException _) {
             if (before != null) {
                 connection.rollback(before);
             }

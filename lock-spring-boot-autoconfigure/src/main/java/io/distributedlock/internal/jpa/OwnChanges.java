@@ -46,7 +46,11 @@ record OwnChanges(SessionImplementor session, Origins origins) {
             EntityEntry entry = entryOf(key, element);
             Write write = origins.lastWriteOf(entry);
             boolean isOwn = (element != null && !session.contains(element))
-                    || (isOnlyInMemory && (write != Write.NONE || (element == null ? entry != null && atFirst.contains(key) : !atFirst.contains(key))));
+                    || (isOnlyInMemory
+                            && (write != Write.NONE
+                                    || (element == null
+                                            ? entry != null && atFirst.contains(key)
+                                            : !atFirst.contains(key))));
             if (isOwn && write != Write.BY_ANOTHER) {
                 own.put(key, element);
             }

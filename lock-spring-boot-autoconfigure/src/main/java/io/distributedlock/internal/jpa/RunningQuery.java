@@ -41,7 +41,7 @@ record RunningQuery(@Nullable Object state, boolean isVisible) {
         try {
             Stack<?> loads = fieldOf(session.getPersistenceContextInternal().getLoadContexts(), Stack.class);
             return new RunningQuery(loads == null ? null : loads.getCurrent(), loads != null);
-        } catch (LinkageError e) {
+        } catch (LinkageError _) {
             return new RunningQuery(null, false);
         }
     }
@@ -81,7 +81,7 @@ record RunningQuery(@Nullable Object state, boolean isVisible) {
         }
         try {
             return FetchConditions.leaveWhole(source);
-        } catch (RuntimeException | LinkageError otherSyntaxTree) {
+        } catch (RuntimeException | LinkageError _) { // another version has another syntax tree
             return _ -> false;
         }
     }
@@ -96,7 +96,7 @@ record RunningQuery(@Nullable Object state, boolean isVisible) {
                 wrapped = inner instanceof CommonQueryContract ? null : wrappedBy(inner);
             }
             return inner;
-        } catch (ClassCastException | LinkageError e) {
+        } catch (ClassCastException | LinkageError _) {
             return state;
         }
     }

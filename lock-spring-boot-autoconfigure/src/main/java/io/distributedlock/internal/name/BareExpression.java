@@ -53,8 +53,7 @@ record BareExpression(String fix, boolean isCertain) {
         String spel = hasBraces ? BRACES.matcher(name).replaceAll("$1") : name;
         try {
             return of(spel, PARSER.parseRaw(spel).getAST(), hasBraces);
-        } catch (RuntimeException
-                | StackOverflowError text) { // the parser has no single exception for what is not SpEL
+        } catch (RuntimeException | StackOverflowError _) { // the parser has no single exception for what is not SpEL
             return Optional.empty();
         }
     }

@@ -110,7 +110,7 @@ public final class SuspiciousValueCheck {
                     .newDecoder()
                     .decode(ByteBuffer.wrap(value.getBytes(StandardCharsets.ISO_8859_1)))
                     .toString();
-        } catch (CharacterCodingException notUtf8) {
+        } catch (CharacterCodingException _) { // not UTF-8
             return value;
         }
     }

@@ -154,10 +154,10 @@ public final class CommitCheck implements TransactionExecutionListener {
      * were taken inside the transaction, because code may unlock them only after it.
      */
     private List<Lease> confirmedLeases(TransactionExecution transaction, WatchedTransaction watched) {
-        if (hasNoLock(watched)) {
-            return List.of();
-        }
         List<Lease> needed = new ArrayList<>(watched.needed);
+        if (hasNoLock(watched)) {
+            return needed;
+        }
         if (ThreadLeases.ofThread().isPresent()) {
             currentLeases().stream()
                     .filter(lease -> lease instanceof EngineWiring.Deferrable own && own.awaitsClose())

@@ -71,7 +71,7 @@ public final class CommitCheckPostProcessor implements MergedBeanDefinitionPostP
     private static void add(ConfigurableTransactionManager manager, TransactionExecutionListener listener) {
         try {
             manager.addListener(listener);
-        } catch (UnsupportedOperationException immutableList) {
+        } catch (UnsupportedOperationException _) { // an immutable list
             manager.setTransactionExecutionListeners(new ArrayList<>(manager.getTransactionExecutionListeners()));
             manager.addListener(listener);
         }

@@ -2,8 +2,6 @@ package io.distributedlock.internal.transaction;
 
 import io.distributedlock.Lease;
 import io.distributedlock.LockLostException;
-import io.distributedlock.LockManager;
-import io.distributedlock.LockRequest;
 import io.distributedlock.internal.lease.EngineWiring.Deferrable;
 import io.distributedlock.internal.lease.EngineWiring.TakesTurns;
 import io.distributedlock.internal.lease.GroupRelease;
@@ -70,7 +68,7 @@ public record Leases(List<Lease> all) {
             return null;
         } catch (LockLostException e) {
             return e;
-        } catch (IllegalStateException released) {
+        } catch (IllegalStateException _) { // released
             return null;
         }
     }

@@ -82,9 +82,9 @@ final class OmittedCompletion implements TransactionSynchronization, Ordered {
     public Mono<Void> beforeCommit(boolean readOnly) {
         return Mono.fromRunnable(() -> polling.update(Mono.delay(POLL_INTERVAL)
                 .repeat()
-                .filter(tick -> hasEnded())
+                .filter(_ -> hasEnded())
                 .next()
-                .subscribe(tick -> release().subscribe())));
+                .subscribe(_ -> release().subscribe())));
     }
 
     private boolean hasEnded() {

@@ -51,7 +51,7 @@ public final class OpenTransactions {
                 ? null
                 : all.stream()
                         .filter(OpenTransactions::isOpen)
-                        .reduce((outer, inner) -> inner)
+                        .reduce((_, inner) -> inner)
                         .map(WeakReference::get)
                         .orElse(null);
     }

@@ -31,9 +31,10 @@ public final class ReactiveTransactions {
      * @param joins tests whether the call participates in the transaction with the given name
      * @return whether a transaction will release them
      */
-    public static Mono<Boolean> deferRelease(List<Lease> leases, boolean ignoresLoss, Predicate<@Nullable String> joins) {
+    public static Mono<Boolean> deferRelease(
+            List<Lease> leases, boolean ignoresLoss, Predicate<@Nullable String> joins) {
         return TransactionContextManager.currentContext()
-                .onErrorResume(NoTransactionException.class, none -> Mono.empty())
+                .onErrorResume(NoTransactionException.class, _ -> Mono.empty())
                 .filter(around -> around.isActualTransactionActive()
                         && around.getSynchronizations() != null
                         && joins.test(around.getCurrentTransactionName()))

@@ -51,10 +51,9 @@ class DruidFirewallTests {
                 TransactionTemplate transaction = new TransactionTemplate(new JdbcTransactionManager(druid));
 
                 assertThat(fence.findings()).isEmpty();
-                transaction.executeWithoutResult(status -> fence.enter("order", token(1, "a")));
-                transaction.executeWithoutResult(status -> fence.enter("order", token(3, "b")));
-                assertThatThrownBy(
-                                () -> transaction.executeWithoutResult(status -> fence.enter("order", token(2, "c"))))
+                transaction.executeWithoutResult(_ -> fence.enter("order", token(1, "a")));
+                transaction.executeWithoutResult(_ -> fence.enter("order", token(3, "b")));
+                assertThatThrownBy(() -> transaction.executeWithoutResult(_ -> fence.enter("order", token(2, "c"))))
                         .isInstanceOf(StaleTokenException.class);
                 assertThat(fence.marks().deleteUntouchedSince(Instant.now().plus(Duration.ofDays(1)), 10))
                         .isOne();

@@ -124,7 +124,7 @@ abstract class JdbcFenceRaceContract extends JdbcFenceContract {
             public Connection getConnection() throws SQLException {
                 Connection target = super.getConnection();
                 return (Connection) Proxy.newProxyInstance(
-                        getClass().getClassLoader(), new Class<?>[] {Connection.class}, (proxy, method, arguments) -> {
+                        getClass().getClassLoader(), new Class<?>[] {Connection.class}, (_, method, arguments) -> {
                             if (method.getName().equals("prepareStatement")
                                     && arguments[0].toString().startsWith(statement)
                                     && pending.getAndSet(false)) {

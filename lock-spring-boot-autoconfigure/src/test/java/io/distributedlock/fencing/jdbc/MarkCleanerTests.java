@@ -17,7 +17,7 @@ class MarkCleanerTests {
         Clock inAYear = Clock.offset(Clock.systemUTC(), Duration.ofDays(365));
         try (FenceDatabase database = FenceDatabase.h2(10_000)) {
             JdbcFence fence = database.fence().build();
-            try (MarkCleaner cleaner = new MarkCleaner(fence, Duration.ofDays(30), inAYear, time)) {
+            try (MarkCleaner _ = new MarkCleaner(fence, Duration.ofDays(30), inAYear, time)) {
                 time.advance(Duration.ofMinutes(idleMinutes));
                 fence.enter("order", JdbcFenceContract.token(1, "a"));
                 assertThat(database.marks()).hasSize(1);

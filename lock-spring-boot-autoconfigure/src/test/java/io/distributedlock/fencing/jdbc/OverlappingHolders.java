@@ -61,7 +61,7 @@ final class OverlappingHolders implements AutoCloseable {
                     return null;
                 });
                 committed.incrementAndGet();
-            } catch (StaleTokenException e) {
+            } catch (StaleTokenException _) {
                 refused.incrementAndGet();
                 // A holder updates lastEntered before its commit, and so before it can cause another's rejection.
                 if (lastEntered.get() < number) {

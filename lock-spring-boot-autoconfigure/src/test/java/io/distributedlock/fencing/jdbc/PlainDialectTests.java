@@ -131,7 +131,7 @@ class PlainDialectTests {
         @Test
         void overlappingHoldersLoseNoUpdate() {
             application(database).run(context -> {
-                int unfenced = lostUpdates((resource, token) -> {});
+                int unfenced = lostUpdates((_, _) -> {});
                 int fenced = lostUpdates(context.getBean(JdbcFence.class)::enter);
 
                 LoggerFactory.getLogger(getClass())
@@ -147,12 +147,12 @@ class PlainDialectTests {
             Callable<Boolean> holder = () -> {
                 try {
                     TransactionTemplate transaction = new TransactionTemplate(new JdbcTransactionManager(database));
-                    transaction.executeWithoutResult(status -> {
+                    transaction.executeWithoutResult(_ -> {
                         fence.accept("stock", token(tokens.incrementAndGet(), "holder"));
                         jdbc.update("update stock set sold = ?", sold(jdbc) + 1);
                     });
                     commits.incrementAndGet();
-                } catch (StaleTokenException | DataAccessException rolledBack) {
+                } catch (StaleTokenException | DataAccessException _) {
                     return false;
                 }
                 return true;

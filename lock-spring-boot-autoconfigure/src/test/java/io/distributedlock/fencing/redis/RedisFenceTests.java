@@ -201,10 +201,10 @@ class RedisFenceTests {
                 new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:queueing")));
 
         assertThatIllegalStateException()
-                .isThrownBy(() -> transaction.executeWithoutResult(status -> queueing.enter(resource, token(6, "b"))))
+                .isThrownBy(() -> transaction.executeWithoutResult(_ -> queueing.enter(resource, token(6, "b"))))
                 .withMessageContaining("enableTransactionSupport");
 
-        transaction.executeWithoutResult(status -> fence.enter(resource, token(5, "a")));
+        transaction.executeWithoutResult(_ -> fence.enter(resource, token(5, "a")));
         queueing.enter(resource, token(5, "a"));
     }
 
@@ -260,7 +260,7 @@ class RedisFenceTests {
             RedisFence.Entry entry = fence.enter(resource, token(number, "holder" + number));
             entry.execute(SET, List.of(key), Integer.toString(total() + 1));
             return true;
-        } catch (StaleTokenException e) {
+        } catch (StaleTokenException _) {
             return false;
         }
     }

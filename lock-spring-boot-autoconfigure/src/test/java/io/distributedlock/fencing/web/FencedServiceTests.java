@@ -90,7 +90,7 @@ class FencedServiceTests {
         client = RestClient.builder()
                 .baseUrl("http://127.0.0.1:" + service.getEnvironment().getProperty("local.server.port"))
                 .requestInterceptor(new FencingRequestInterceptor(locks, 0))
-                .defaultStatusHandler(status -> true, (request, response) -> FencedServiceTests.accept(response))
+                .defaultStatusHandler(_ -> true, (_, response) -> FencedServiceTests.accept(response))
                 .build();
     }
 
@@ -164,7 +164,7 @@ class FencedServiceTests {
 
     @Test
     void callerWithSeveralLocksSendsAllTokens() {
-        try (var group = locks.acquireAll(List.of(LockRequest.of("a"), LockRequest.of("b")))) {
+        try (var _ = locks.acquireAll(List.of(LockRequest.of("a"), LockRequest.of("b")))) {
             assertThat(client.post().uri("/ledgers").retrieve().body(String[].class))
                     .containsExactly("a", "b");
             assertThat(problem().getStatusCode().value()).isEqualTo(400);
@@ -193,7 +193,7 @@ class FencedServiceTests {
                     all.addAll(chain);
                 })
                 .build();
-        try (var group = locks.acquireAll(List.of(LockRequest.of("a"), LockRequest.of("b")))) {
+        try (var _ = locks.acquireAll(List.of(LockRequest.of("a"), LockRequest.of("b")))) {
             assertThat(repeating.post().uri("/ledgers").retrieve().body(String[].class))
                     .containsExactly("a", "b");
         }

@@ -134,7 +134,7 @@ class ReactiveFencingTests {
                 WebTestClient repeating = client.mutate()
                         .filters(filters -> filters.addAll(chain))
                         .build();
-                try (var group = engine.acquireAll(List.of(LockRequest.of("a"), LockRequest.of("b")))) {
+                try (var _ = engine.acquireAll(List.of(LockRequest.of("a"), LockRequest.of("b")))) {
                     repeating
                             .post()
                             .uri("/ledgers")

@@ -43,10 +43,10 @@ abstract class AbstractFallbackTests {
                             ? CompletableFuture.failedFuture(new IllegalStateException("open"))
                             : Retries.attempt(call))
                     .thenApply(String::valueOf)
-                    .exceptionallyCompose(failure -> fallback.get())
+                    .exceptionallyCompose(_ -> fallback.get())
                     .copy();
             // Callbacks run in reverse order, so this one runs after the call has reacted.
-            var _ = own.whenComplete((value, failure) -> {
+            var _ = own.whenComplete((_, _) -> {
                 if (own.isCancelled()) {
                     isCancelled.complete(null);
                 }
@@ -115,7 +115,7 @@ abstract class AbstractFallbackTests {
     }
 
     String write() {
-        return transactions.execute(status -> {
+        return transactions.execute(_ -> {
             TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                 @Override
                 public void afterCompletion(int completion) {

@@ -251,7 +251,7 @@ class AheadOfTimeTests {
         run(
                 context -> {
                     Shop shop = context.getBean(Shop.class);
-                    try (var other = Locking.anotherHolderOf("order:42", context.getBean(LockManager.class))) {
+                    try (var _ = Locking.anotherHolderOf("order:42", context.getBean(LockManager.class))) {
                         assertThat(shop.ship(List.of(new Order()))).isEqualTo("busy");
                     }
                     assertThat(shop.ship(List.of(new Order()))).isEqualTo("shipped");
@@ -269,7 +269,7 @@ class AheadOfTimeTests {
                     await().atMost(ofMinutes(1)).until(() -> election.isLeader("billing"));
                     Tracer tracer = context.getBean(Tracer.class);
                     Span span = tracer.nextSpan().start();
-                    try (Tracer.SpanInScope scope = tracer.withSpan(span)) {
+                    try (Tracer.SpanInScope _ = tracer.withSpan(span)) {
                         context.getBean(Shop.class).ship(List.of(new Order()));
                     }
                     assertThat(context.getBean(Observed.class).names).contains("lock.wait", "lock.lease");
@@ -281,7 +281,7 @@ class AheadOfTimeTests {
     @Test
     @CompileWithForkedClassLoader
     void contextThatWasGeneratedForMemoryDoesNotStartWithAStore() {
-        assertThatThrownBy(() -> run("redis", context -> {}, Shop.class))
+        assertThatThrownBy(() -> run("redis", _ -> {}, Shop.class))
                 .hasMessageContaining("processed ahead of time with lock.backend=memory");
     }
 

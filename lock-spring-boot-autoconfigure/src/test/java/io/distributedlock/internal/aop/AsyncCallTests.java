@@ -1,7 +1,5 @@
 package io.distributedlock.internal.aop;
 
-import io.distributedlock.internal.transaction.Leases;
-import io.distributedlock.internal.transaction.LockScope;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.distributedlock.Lease;
@@ -12,6 +10,8 @@ import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.internal.declaration.LockedMethod;
 import io.distributedlock.internal.declaration.LockedMethods;
 import io.distributedlock.internal.lease.CallOptions.Origin;
+import io.distributedlock.internal.transaction.Leases;
+import io.distributedlock.internal.transaction.LockScope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -93,7 +93,7 @@ class AsyncCallTests {
         with(at -> {
             Held call = at.call("a");
             assertThat(at.state()).isEqualTo(NOTHING);
-            try (AsyncCall.Scope scope = call.call().enter()) {
+            try (AsyncCall.Scope _ = call.call().enter()) {
                 assertThat(at.state()).isEqualTo(call.state());
             }
             assertThat(at.state()).isEqualTo(NOTHING);
@@ -106,15 +106,15 @@ class AsyncCallTests {
         with(at -> {
             Held a = at.call("a");
             Held b = at.call("b");
-            try (AsyncCall.Scope inA = a.call().enter()) {
-                try (AsyncCall.Scope notOfB = b.call().leave()) {
+            try (AsyncCall.Scope _ = a.call().enter()) {
+                try (AsyncCall.Scope _ = b.call().leave()) {
                     assertThat(at.state()).isEqualTo(a.state());
                 }
-                try (AsyncCall.Scope inB = b.call().enter()) {
+                try (AsyncCall.Scope _ = b.call().enter()) {
                     assertThat(at.state()).isEqualTo(b.state());
-                    try (AsyncCall.Scope outOfB = b.call().leave()) {
+                    try (AsyncCall.Scope _ = b.call().leave()) {
                         assertThat(at.state()).isEqualTo(a.state());
-                        try (AsyncCall.Scope inBAgain = b.call().enter()) {
+                        try (AsyncCall.Scope _ = b.call().enter()) {
                             assertThat(at.state()).isEqualTo(b.state());
                         }
                         assertThat(at.state()).isEqualTo(a.state());
@@ -122,7 +122,7 @@ class AsyncCallTests {
                     assertThat(at.state()).isEqualTo(b.state());
                 }
                 assertThat(at.state()).isEqualTo(a.state());
-                try (AsyncCall.Scope outOfA = a.call().leave()) {
+                try (AsyncCall.Scope _ = a.call().leave()) {
                     assertThat(at.state()).isEqualTo(NOTHING);
                 }
                 assertThat(at.state()).isEqualTo(a.state());
@@ -137,7 +137,7 @@ class AsyncCallTests {
         with(at -> {
             Held a = at.call("a");
             Held b = at.call("b");
-            try (AsyncCall.Scope inA = a.call().enter()) {
+            try (AsyncCall.Scope _ = a.call().enter()) {
                 AsyncCall.setCurrent(b.call());
                 assertThat(at.state()).isEqualTo(b.state());
                 AsyncCall.setCurrent(null);
@@ -204,7 +204,7 @@ class AsyncCallTests {
             Held last = at.call("a");
             for (int i = 0; i < 100; i++) {
                 Held next;
-                try (AsyncCall.Scope scope = last.call().enter()) {
+                try (AsyncCall.Scope _ = last.call().enter()) {
                     next = at.call("a");
                 }
                 last.end();
@@ -258,7 +258,7 @@ class AsyncCallTests {
             List<ThreadState> above = new ArrayList<>();
             Flux<String> work = Flux.<String>create(sink -> {
                 above.add(at.state());
-                sink.onRequest(count -> {
+                sink.onRequest(_ -> {
                     above.add(at.state());
                     sink.next("a");
                     sink.complete();

@@ -73,7 +73,7 @@ class CancelledCallTests {
     void busySubscriberDoesNotKeepTheLock() {
         Locking.application(Orders.class).run(context -> {
             Disposable call =
-                    context.getBean(Orders.class).stream(() -> Flux.just(1, 2)).subscribe(next -> pause.run());
+                    context.getBean(Orders.class).stream(() -> Flux.just(1, 2)).subscribe(_ -> pause.run());
             try (pause) {
                 pause.awaitArrival();
 
@@ -128,7 +128,7 @@ class CancelledCallTests {
                     Orders orders = context.getBean(Orders.class);
                     Runnable abandon = () -> {
                         var call = orders.future(() -> new TransactionTemplate(slowCommits)
-                                .execute(status -> CompletableFuture.completedFuture("sold")));
+                                .execute(_ -> CompletableFuture.completedFuture("sold")));
                         pause.awaitArrival();
                         call.cancel(true);
                     };

@@ -113,8 +113,8 @@ class CancelledThroughAdviceTests {
         public Object retryOnce(ProceedingJoinPoint call) {
             // Like Resilience4j, it retries on another thread, even if its own future is already cancelled.
             return attempt(call)
-                    .exceptionallyComposeAsync(failure -> attempt(call), new SimpleAsyncTaskExecutor())
-                    .whenComplete((value, failure) -> hasEnded.complete(null))
+                    .exceptionallyComposeAsync(_ -> attempt(call), new SimpleAsyncTaskExecutor())
+                    .whenComplete((_, _) -> hasEnded.complete(null))
                     .copy();
         }
 
@@ -184,7 +184,7 @@ class CancelledThroughAdviceTests {
         CompletionStage<String> stage = (CompletionStage<String>) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {CompletionStage.class, Future.class},
-                (proxy, method, arguments) -> method.invoke(work, arguments));
+                (_, method, arguments) -> method.invoke(work, arguments));
         Locking.application(Logs.class, Stages.class).run(context -> assertLossCancels(context, stage));
     }
 

@@ -84,7 +84,7 @@ class CancelledWorkTests {
 
     private Mono<String> work() {
         return Mono.fromFuture(charge)
-                .doOnNext(paid -> isRecordedUnderTheLock.add(!locks.held().isEmpty()));
+                .doOnNext(_ -> isRecordedUnderTheLock.add(!locks.held().isEmpty()));
     }
 
     private CompletableFuture<String> start(Kind kind) {

@@ -184,7 +184,7 @@ class CorrectnessOnPostgresTests {
         run((context, stock) -> {
             Fence fence = context.getBean(Fence.class);
             CompletableFuture<Void> mover = context.getBean(TransactionTemplate.class)
-                    .execute(status -> {
+                    .execute(_ -> {
                         fence.enter("shop:a", later(1));
                         CompletableFuture<Void> call = CompletableFuture.runAsync(stock::moveFromBToA);
                         awaitBlockedTransaction(context);
@@ -202,7 +202,7 @@ class CorrectnessOnPostgresTests {
             Fence fence = context.getBean(Fence.class);
             stock.sellSerializable();
             CompletableFuture<Void> seller = context.getBean(TransactionTemplate.class)
-                    .execute(status -> {
+                    .execute(_ -> {
                         fence.enter("shop:stock", later(LAST));
                         CompletableFuture<Void> call = CompletableFuture.runAsync(stock::sellSerializable);
                         awaitBlockedTransaction(context);

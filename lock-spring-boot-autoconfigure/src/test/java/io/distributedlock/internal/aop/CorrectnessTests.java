@@ -297,7 +297,7 @@ class CorrectnessTests {
 
     @Test
     void newTransactionThatWouldDeadlockWithItsCallerIsRejected() {
-        run((context, stock) -> {
+        run((_, stock) -> {
             assertThatIllegalStateException()
                     .isThrownBy(stock::takeAgainInANewTransaction)
                     .withMessageContaining("is suspended");
@@ -308,10 +308,10 @@ class CorrectnessTests {
     @Test
     void transactionThatBeganUnderAnotherLockIsRejected() {
         run((context, stock) -> {
-            try (Lease other = context.getBean(LockManager.class).acquire(LockRequest.of("customer"))) {
+            try (Lease _ = context.getBean(LockManager.class).acquire(LockRequest.of("customer"))) {
                 assertThatIllegalStateException()
                         .isThrownBy(
-                                () -> context.getBean(TransactionTemplate.class).execute(status -> stock.take()))
+                                () -> context.getBean(TransactionTemplate.class).execute(_ -> stock.take()))
                         .withMessageContaining("its transaction began before it acquired lock 'stock'");
             }
         });
@@ -322,12 +322,12 @@ class CorrectnessTests {
         run((context, stock) -> {
             TransactionTemplate outer = context.getBean(TransactionTemplate.class);
             assertThatIllegalStateException()
-                    .isThrownBy(() -> outer.execute(status -> stock.take()))
+                    .isThrownBy(() -> outer.execute(_ -> stock.take()))
                     .withMessageContaining("the method was not run")
                     .withMessageContaining("its transaction began before it acquired lock 'stock'")
                     .withMessageContaining("Acquire the lock outside the transaction");
             assertThat(sold(context)).isEmpty();
-            assertThat(outer.<String>execute(status -> stock.takeInANewTransaction()))
+            assertThat(outer.<String>execute(_ -> stock.takeInANewTransaction()))
                     .isEqualTo("taken");
         });
     }
@@ -337,7 +337,7 @@ class CorrectnessTests {
         run((context, stock) -> {
             TransactionTemplate outer = context.getBean(TransactionTemplate.class);
             assertThatIllegalStateException()
-                    .isThrownBy(() -> outer.execute(status -> stock.takeInANestedTransaction()))
+                    .isThrownBy(() -> outer.execute(_ -> stock.takeInANestedTransaction()))
                     .withMessageContaining("its transaction began before it acquired lock 'stock'");
             assertThat(stock.takeInANestedTransaction()).isEqualTo("taken");
         });
@@ -345,7 +345,7 @@ class CorrectnessTests {
 
     @Test
     void transactionOfAnotherDatabaseIsRejected() {
-        run(APPLICATION.withUserConfiguration(OtherDatabase.class), (context, stock) -> {
+        run(APPLICATION.withUserConfiguration(OtherDatabase.class), (_, stock) -> {
             assertThatIllegalStateException()
                     .isThrownBy(stock::takeInAnotherDatabase)
                     .withMessageContaining("no transaction of the fence's DataSource is active");

@@ -137,7 +137,7 @@ class CorrectnessWithJpaTests {
 
     @Test
     void dataSourceMayBeTransactionAware() {
-        run((context, stock) -> assertThat(stock.sell(1)).isEqualTo(9), TransactionAware.class);
+        run((_, stock) -> assertThat(stock.sell(1)).isEqualTo(9), TransactionAware.class);
     }
 
     @Test
@@ -157,7 +157,7 @@ class CorrectnessWithJpaTests {
             TransactionTemplate outer = context.getBean(TransactionTemplate.class);
 
             assertThatIllegalStateException()
-                    .isThrownBy(() -> outer.execute(status -> {
+                    .isThrownBy(() -> outer.execute(_ -> {
                         assertThat(stock.quantity(1)).isEqualTo(10);
                         CompletableFuture.runAsync(() -> stock.sell(1)).join();
                         return stock.sell(1);

@@ -187,12 +187,11 @@ class CorrectnessWithTwoDatabasesTests {
     void outerTransactionOfTheOtherDatabaseDoesNotCount(String primary) {
         application(primary).run(context -> {
             Stock stock = context.getBean(Stock.class);
-            assertThat(transaction(context, "archiveTransactions")
-                            .<List<String>>execute(status -> stock.takeFromTheShop()))
+            assertThat(transaction(context, "archiveTransactions").<List<String>>execute(_ -> stock.takeFromTheShop()))
                     .containsExactly("shop:stock");
             assertThatIllegalStateException()
                     .isThrownBy(() -> transaction(context, "shopTransactions")
-                            .executeWithoutResult(status -> stock.takeFromTheArchive()))
+                            .executeWithoutResult(_ -> stock.takeFromTheArchive()))
                     .withMessageContaining("the method was not run");
         });
     }
@@ -203,7 +202,7 @@ class CorrectnessWithTwoDatabasesTests {
                 .run(context -> assertThatIllegalStateException()
                         .isThrownBy(() -> transaction(context, "shopTransactions")
                                 .executeWithoutResult(
-                                        status -> context.getBean(Archive.class).archive()))
+                                        _ -> context.getBean(Archive.class).archive()))
                         .withMessageContaining("its transaction began before it acquired lock 'stock'"));
     }
 
@@ -212,7 +211,7 @@ class CorrectnessWithTwoDatabasesTests {
         application("shopTransactions")
                 .run(context -> assertThat(transaction(context, "archiveTransactions")
                                 .<List<String>>execute(
-                                        status -> context.getBean(Archive.class).sell()))
+                                        _ -> context.getBean(Archive.class).sell()))
                         .containsExactly("shop:stock"));
     }
 
@@ -221,12 +220,12 @@ class CorrectnessWithTwoDatabasesTests {
         application("shopTransactions").run(context -> {
             JdbcTemplate archive = new JdbcTemplate(context.getBean("archive", DataSource.class));
             archive.execute("create table sold (id bigint)");
-            transaction(context, "shopTransactions").executeWithoutResult(around -> {
+            transaction(context, "shopTransactions").executeWithoutResult(_ -> {
                 LockManager locks = context.getBean(LockManager.class);
                 try (Lease lease = locks.acquire(LockRequest.of("stock"))) {
                     assertThatExceptionOfType(LockLostException.class)
                             .isThrownBy(() -> transaction(context, "archiveTransactions")
-                                    .executeWithoutResult(own -> {
+                                    .executeWithoutResult(_ -> {
                                         archive.update("insert into sold values (1)");
                                         Locking.lose("stock", locks);
                                     }));

@@ -88,7 +88,7 @@ class EarlyValidationPostProcessorTests {
         with((orders, locks) -> {
             assertRejected(() -> orders.pay(null));
             assertRejected(() -> orders.ship(null));
-            try (Lease other = Locking.anotherHolderOf("order:-1", locks)) {
+            try (Lease _ = Locking.anotherHolderOf("order:-1", locks)) {
                 assertRejected(() -> orders.pay(-1L));
             }
             assertThat(orders.pay(1L)).containsExactly("order:1");
@@ -97,7 +97,7 @@ class EarlyValidationPostProcessorTests {
 
     @Test
     void invalidResultIsRejectedBeforeTheCommit() {
-        with((orders, locks) -> {
+        with((orders, _) -> {
             assertRejected(() -> orders.refund(1));
             assertThat(orders.ended()).isEqualTo(TransactionSynchronization.STATUS_ROLLED_BACK);
         });
@@ -105,7 +105,7 @@ class EarlyValidationPostProcessorTests {
 
     @Test
     void argumentsAreNotValidatedForUsersWithoutAccess() {
-        with((orders, locks) -> assertThatExceptionOfType(Exception.class)
+        with((orders, _) -> assertThatExceptionOfType(Exception.class)
                 .isThrownBy(() -> orders.delete(null))
                 .isNotInstanceOf(ConstraintViolationException.class));
     }

@@ -98,7 +98,7 @@ class FailedJobTests {
 
     @Test
     void jobIsRetriedManually() {
-        run((jobs, locks) -> {
+        run((jobs, _) -> {
             assertThatIllegalStateException().isThrownBy(jobs::once);
             assertThatIllegalStateException().isThrownBy(jobs::once);
             jobs.once();
@@ -109,7 +109,7 @@ class FailedJobTests {
 
     @Test
     void asynchronousJobsAreRetried() {
-        run((jobs, locks) -> {
+        run((jobs, _) -> {
             assertThatThrownBy(() -> jobs.future().join()).isInstanceOf(CompletionException.class);
             assertThatThrownBy(() -> jobs.reactive().block()).isInstanceOf(IllegalStateException.class);
             jobs.future().join();
@@ -120,7 +120,7 @@ class FailedJobTests {
 
     @Test
     void retryThatFindsTheLockTakenGetsTheException() {
-        run((jobs, locks) -> {
+        run((jobs, _) -> {
             assertThatExceptionOfType(LockNotAcquiredException.class)
                     .isThrownBy(jobs::overtaken)
                     .satisfies(e -> assertThat(e.getSuppressed()).hasOnlyElementsOfType(IllegalStateException.class));

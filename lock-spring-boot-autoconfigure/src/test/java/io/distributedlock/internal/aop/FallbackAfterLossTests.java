@@ -1,6 +1,5 @@
 package io.distributedlock.internal.aop;
 
-import io.distributedlock.internal.transaction.Leases;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.distributedlock.Lease;
 import io.distributedlock.LockLostException;
 import io.distributedlock.Locking;
+import io.distributedlock.internal.transaction.Leases;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -119,7 +119,7 @@ class FallbackAfterLossTests extends AbstractFallbackTests {
             CompletableFuture<String> call = stock.reserve(() -> work);
             await().until(() -> work.getNumberOfDependents() > 0);
             CompletableFuture<String> recovered =
-                    call.exceptionallyAsync(failure -> stock.reserveLater(this::write), new SimpleAsyncTaskExecutor());
+                    call.exceptionallyAsync(_ -> stock.reserveLater(this::write), new SimpleAsyncTaskExecutor());
 
             Locking.lose("orders", locks);
 
@@ -199,7 +199,7 @@ class FallbackAfterLossTests extends AbstractFallbackTests {
         inApplication(() -> {
             CompletableFuture<String> call = stock.reserve(() -> work);
             await().until(() -> work.getNumberOfDependents() > 0);
-            var _ = call.exceptionally(failure -> stock.reserveLater(this::write));
+            var _ = call.exceptionally(_ -> stock.reserveLater(this::write));
 
             Locking.lose("orders", locks);
 

@@ -149,7 +149,7 @@ class FutureCallTests {
             assertThat(at.locks().current("order:1")).isEmpty();
             assertThat(at.isFree()).isFalse();
 
-            CompletableFuture<Boolean> freeAtTheEnd = result.thenApply(shipped -> at.isFree());
+            CompletableFuture<Boolean> freeAtTheEnd = result.thenApply(_ -> at.isFree());
             at.orders().work().complete("shipped");
 
             assertThat(result).succeedsWithin(30, SECONDS).isEqualTo("shipped");
@@ -248,12 +248,12 @@ class FutureCallTests {
     void lockIsHeldByTheWorkAfterTheCallerHasReleasedIt() {
         with(at -> {
             CompletableFuture<String> result;
-            try (Lease outer = at.locks().acquire(LockRequest.of("order:1"))) {
+            try (Lease _ = at.locks().acquire(LockRequest.of("order:1"))) {
                 result = at.orders().ship(1);
             }
             assertThat(at.isFree()).isFalse();
             at.orders().work().complete("shipped");
-            assertThat(result.thenApply(shipped -> at.isFree()))
+            assertThat(result.thenApply(_ -> at.isFree()))
                     .succeedsWithin(30, SECONDS)
                     .isEqualTo(true);
         });

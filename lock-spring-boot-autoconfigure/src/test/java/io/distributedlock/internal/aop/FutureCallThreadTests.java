@@ -137,7 +137,7 @@ class FutureCallThreadTests {
             TransactionTemplate around = new TransactionTemplate(new NoTransactions());
             for (int i = 0; i < 200; i++) {
                 assertThat(around.<String>execute(
-                                status -> at.orders().describeThread().join()))
+                                _ -> at.orders().describeThread().join()))
                         .matches("lock-call-\\d+");
             }
         });
@@ -226,7 +226,7 @@ class FutureCallThreadTests {
         with(at -> carrying(
                 () -> {
                     if (at.orders().calls() > 0) {
-                        Thread.currentThread().setUncaughtExceptionHandler((thread, expected) -> {});
+                        Thread.currentThread().setUncaughtExceptionHandler((_, _) -> {});
                         throw new IllegalStateException("no trace");
                     }
                 },

@@ -81,7 +81,7 @@ class FutureInTransactionTests {
 
     @Test
     void methodThatWouldCommitOnItsOwnIsRefused() {
-        inApplication(() -> transactions.executeWithoutResult(status -> {
+        inApplication(() -> transactions.executeWithoutResult(_ -> {
             assertIsRefused();
             assertThat(locks.held()).isEmpty();
         }));
@@ -104,7 +104,7 @@ class FutureInTransactionTests {
     @Test
     void methodsThatDoNotWriteInThatTransactionRun() {
         inApplication(() -> transactions.executeWithoutResult(
-                status -> assertThat(CompletableFuture.allOf(orders.separately(), orders.reading(), orders.plain()))
+                _ -> assertThat(CompletableFuture.allOf(orders.separately(), orders.reading(), orders.plain()))
                         .succeedsWithin(SOON)));
     }
 
@@ -112,7 +112,7 @@ class FutureInTransactionTests {
     void readOnlyCallerIsExempt() {
         inApplication(() -> {
             transactions.setReadOnly(true);
-            transactions.executeWithoutResult(status ->
+            transactions.executeWithoutResult(_ ->
                     assertThat(orders.joining(FutureInTransactionTests::done)).succeedsWithin(SOON));
         });
     }
@@ -121,11 +121,11 @@ class FutureInTransactionTests {
     void afterCommitCallbackIsExemptButNotATransactionInIt() {
         inApplication(() -> {
             transactions.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-            transactions.executeWithoutResult(status ->
+            transactions.executeWithoutResult(_ ->
                     TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                         @Override
                         public void afterCommit() {
-                            transactions.executeWithoutResult(inner -> assertIsRefused());
+                            transactions.executeWithoutResult(_ -> assertIsRefused());
                             assertThat(orders.joining(FutureInTransactionTests::done))
                                     .succeedsWithin(SOON);
                         }

@@ -177,8 +177,7 @@ class HandedOverTests {
             Work work = new Work();
             work.mayEnd.complete(null);
             new TransactionTemplate(context.getBean(PlatformTransactionManager.class))
-                    .executeWithoutResult(
-                            status -> context.getBean(Reports.class).send(work));
+                    .executeWithoutResult(_ -> context.getBean(Reports.class).send(work));
 
             assertThat(work.heldAtTheEnd).containsExactly(List.of("report"));
             assertThat(log).doesNotContain(WARNING);

@@ -74,12 +74,12 @@ class HiddenLossTests {
 
     private void call(Service service, Helper helper, Runnable fault) {
         if (service == Service.ACQUIRE) {
-            try (Lease outer = locks.acquire(LockRequest.of("order"))) {
-                call(helper, fault, () -> transaction.executeWithoutResult(status -> write()));
+            try (Lease _ = locks.acquire(LockRequest.of("order"))) {
+                call(helper, fault, () -> transaction.executeWithoutResult(_ -> write()));
             }
             return;
         }
-        transaction.executeWithoutResult(status -> {
+        transaction.executeWithoutResult(_ -> {
             Runnable unlock = service == Service.LOCK_UNTIL_COMPLETION
                     ? lock(locks.asLock("order"))
                     : locks.acquire(LockRequest.of("order"))::close;

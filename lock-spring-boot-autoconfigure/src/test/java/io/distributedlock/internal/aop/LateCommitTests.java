@@ -1,7 +1,5 @@
 package io.distributedlock.internal.aop;
 
-import io.distributedlock.internal.transaction.Leases;
-import io.distributedlock.internal.transaction.LockScope;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,6 +10,8 @@ import io.distributedlock.Locking;
 import io.distributedlock.annotation.DistributedLock;
 import io.distributedlock.annotation.OnLoss;
 import io.distributedlock.internal.aop.HandedOverTests.Database;
+import io.distributedlock.internal.transaction.Leases;
+import io.distributedlock.internal.transaction.LockScope;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -133,7 +133,7 @@ class LateCommitTests {
     /** Ignores an interrupt, as most JDBC drivers do. */
     private String write() {
         try {
-            transactions.executeWithoutResult(status -> {
+            transactions.executeWithoutResult(_ -> {
                 jdbc.update("insert into orders values (1)");
                 lease.complete(outerLease());
                 mayCommit.join();

@@ -45,7 +45,7 @@ class LossInterruptTests {
         public void waitAndSwallowInterrupt() {
             try {
                 wait_();
-            } catch (InterruptedException swallowed) {
+            } catch (InterruptedException _) {
                 return;
             }
         }
@@ -93,7 +93,7 @@ class LossInterruptTests {
 
     @Test
     void waitingMethodIsInterruptedAtOnce() {
-        run((context, work) -> assertThatExceptionOfType(LockLostException.class)
+        run((_, work) -> assertThatExceptionOfType(LockLostException.class)
                 .isThrownBy(work::wait_)
                 .withMessageContaining("was interrupted because of it")
                 .satisfies(lost -> {
@@ -104,19 +104,17 @@ class LossInterruptTests {
 
     @Test
     void methodThatSwallowsTheInterruptThrowsAtItsEnd() {
-        run((context, work) ->
-                assertThatExceptionOfType(LockLostException.class).isThrownBy(work::waitAndSwallowInterrupt));
+        run((_, work) -> assertThatExceptionOfType(LockLostException.class).isThrownBy(work::waitAndSwallowInterrupt));
     }
 
     @Test
     void methodThatLeavesTheInterruptFlagSetThrowsAtItsEnd() {
-        run((context, work) ->
-                assertThatExceptionOfType(LockLostException.class).isThrownBy(work::computeUntilInterrupted));
+        run((_, work) -> assertThatExceptionOfType(LockLostException.class).isThrownBy(work::computeUntilInterrupted));
     }
 
     @Test
     void exceptionOfTheMethodWinsOverALoss() {
-        run((context, work) -> assertThatIllegalStateException()
+        run((_, work) -> assertThatIllegalStateException()
                 .isThrownBy(work::waitAndFail)
                 .withMessage("business")
                 .satisfies(thrown ->
@@ -125,8 +123,7 @@ class LossInterruptTests {
 
     @Test
     void interruptFromElsewhereIsPropagated() {
-        run((context, work) ->
-                assertThatExceptionOfType(InterruptedException.class).isThrownBy(work::beInterruptedByOthers));
+        run((_, work) -> assertThatExceptionOfType(InterruptedException.class).isThrownBy(work::beInterruptedByOthers));
     }
 
     @Test

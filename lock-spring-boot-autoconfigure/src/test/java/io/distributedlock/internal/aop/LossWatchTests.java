@@ -109,7 +109,7 @@ class LossWatchTests {
     @Test
     void watchReportsALoss() {
         Losable another = new Losable();
-        try (LossWatch watch = LossWatch.of(List.of(another, lease), reports::incrementAndGet)) {
+        try (LossWatch _ = LossWatch.of(List.of(another, lease), reports::incrementAndGet)) {
             assertThat(reports).hasValue(0);
             lease.lose();
             assertThat(reports).hasValue(1);
@@ -119,12 +119,12 @@ class LossWatchTests {
     @Test
     void watchReportsALossThatCameBeforeIt() {
         lease.loseWithoutCallback();
-        try (LossWatch watch = LossWatch.of(List.of(lease), reports::incrementAndGet)) {
+        try (LossWatch _ = LossWatch.of(List.of(lease), reports::incrementAndGet)) {
             assertThat(reports).hasValue(1);
         }
-        try (LossWatch first = LossWatch.of(List.of(lease), () -> {})) {
+        try (LossWatch _ = LossWatch.of(List.of(lease), () -> {})) {
             lease.lose();
-            try (LossWatch second = LossWatch.of(List.of(lease), reports::incrementAndGet)) {
+            try (LossWatch _ = LossWatch.of(List.of(lease), reports::incrementAndGet)) {
                 assertThat(reports).hasValue(2);
             }
         }
@@ -134,7 +134,7 @@ class LossWatchTests {
     void closedWatchReportsNothing() {
         LossWatch.of(List.of(lease), reports::incrementAndGet).close();
         AtomicInteger otherReports = new AtomicInteger();
-        try (LossWatch another = LossWatch.of(List.of(lease), otherReports::incrementAndGet)) {
+        try (LossWatch _ = LossWatch.of(List.of(lease), otherReports::incrementAndGet)) {
             lease.lose();
             assertThat(reports).hasValue(0);
             assertThat(otherReports).hasValue(1);
@@ -143,7 +143,7 @@ class LossWatchTests {
 
     @Test
     void leaseGetsOneCallbackForAllItsWatches() {
-        try (LossWatch outer = LossWatch.of(List.of(lease), reports::incrementAndGet)) {
+        try (LossWatch _ = LossWatch.of(List.of(lease), reports::incrementAndGet)) {
             for (int call = 0; call < 1_000; call++) {
                 LossWatch.of(List.of(lease), reports::incrementAndGet).close();
             }

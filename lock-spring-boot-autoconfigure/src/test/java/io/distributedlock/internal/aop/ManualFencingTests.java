@@ -78,7 +78,7 @@ class ManualFencingTests {
 
         @DistributedLock(name = "stock", guarantee = Guarantee.CORRECTNESS, fencing = Fencing.MANUAL)
         public void enterInNestedOfATemplateThatFails() {
-            new TransactionTemplate(transactions).executeWithoutResult(status -> {
+            new TransactionTemplate(transactions).executeWithoutResult(_ -> {
                 inNestedThatFails(this::enter);
                 write();
             });
@@ -111,8 +111,8 @@ class ManualFencingTests {
         @DistributedLock(name = "stock", guarantee = Guarantee.CORRECTNESS, fencing = Fencing.MANUAL)
         public void enterInTheSecondTransaction() {
             TransactionTemplate template = new TransactionTemplate(transactions);
-            template.executeWithoutResult(status -> write());
-            template.executeWithoutResult(status -> enter());
+            template.executeWithoutResult(_ -> write());
+            template.executeWithoutResult(_ -> enter());
         }
     }
 

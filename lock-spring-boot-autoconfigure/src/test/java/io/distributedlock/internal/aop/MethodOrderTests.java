@@ -358,7 +358,7 @@ class MethodOrderTests {
     void lockIsAroundAScheduledMethod(String property) {
         run(
                 property,
-                (work, trace) -> await().untilAsserted(
+                (_, trace) -> await().untilAsserted(
                                 () -> assertThat(trace.steps).startsWith("lock", "scheduled body", "unlock")),
                 Schedule.class,
                 Scheduling.class);

@@ -130,7 +130,7 @@ class OmittedCompletionTests {
         with(at -> {
             List<Boolean> held = new CopyOnWriteArrayList<>();
             Mono<Void> slow = Mono.delay(Duration.ofMillis(1100))
-                    .doOnNext(tick -> held.add(at.isHeld()))
+                    .doOnNext(_ -> held.add(at.isHeld()))
                     .then();
             TransactionDefinition none =
                     new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_NOT_SUPPORTED);

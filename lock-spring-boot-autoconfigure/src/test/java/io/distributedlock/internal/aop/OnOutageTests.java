@@ -173,8 +173,8 @@ public class OnOutageTests {
             LockManager locks = context.getBean(LockManager.class);
             List<String> runs = new CopyOnWriteArrayList<>();
 
-            try (var catalogLock = Locking.anotherHolderOf("catalog:7", locks);
-                    var priceLock = Locking.anotherHolderOf("price", locks)) {
+            try (var _ = Locking.anotherHolderOf("catalog:7", locks);
+                    var _ = Locking.anotherHolderOf("price", locks)) {
                 assertThatThrownBy(() -> catalog.refresh(7)).isInstanceOf(LockNotAcquiredException.class);
                 assertThat(catalog.price()).isEqualTo("LockNotAcquiredException");
             }

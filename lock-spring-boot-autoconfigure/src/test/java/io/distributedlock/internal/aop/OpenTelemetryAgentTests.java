@@ -81,7 +81,7 @@ class OpenTelemetryAgentTests {
                         .setNoParent()
                         .startSpan();
                 Baggage baggage = Baggage.builder().put("tenant", "tenant" + i).build();
-                try (Scope scope = Context.root().with(request).with(baggage).makeCurrent()) {
+                try (Scope _ = Context.root().with(request).with(baggage).makeCurrent()) {
                     String own = context();
                     boolean isTraced = request.getSpanContext().isValid();
                     calls.add(shop.pay(i % 8).thenApply(seen -> isTraced && seen.equals(own)));

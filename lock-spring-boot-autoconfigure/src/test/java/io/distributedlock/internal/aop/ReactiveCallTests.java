@@ -113,7 +113,7 @@ class ReactiveCallTests {
 
         @DistributedLock("order:1")
         public Mono<String> reentering() {
-            return Mono.delay(Duration.ofMillis(1)).flatMap(later -> stock.reserve());
+            return Mono.delay(Duration.ofMillis(1)).flatMap(_ -> stock.reserve());
         }
 
         @DistributedLock(value = "order:1", onContention = OnContention.SKIP)
@@ -145,7 +145,7 @@ class ReactiveCallTests {
         @DistributedLock(value = "order:1", onLoss = OnLoss.INTERRUPT)
         public Flux<String> interruptible() {
             return Flux.<String>never()
-                    .doOnSubscribe(subscription -> calls.incrementAndGet())
+                    .doOnSubscribe(_ -> calls.incrementAndGet())
                     .doOnCancel(cancelled::incrementAndGet);
         }
 
@@ -357,13 +357,13 @@ class ReactiveCallTests {
             List<Boolean> downstream = new ArrayList<>();
             StepVerifier.create(at.orders()
                             .current()
-                            .doOnNext(next ->
+                            .doOnNext(_ ->
                                     downstream.add(at.locks().current("order:1").isPresent())))
                     .expectNextMatches(result -> result.startsWith("token "))
                     .expectComplete()
                     .verify(SOON);
             StepVerifier.create(Flux.from(at.orders().plain())
-                            .doOnNext(next ->
+                            .doOnNext(_ ->
                                     downstream.add(at.locks().current("order:1").isPresent())))
                     .expectNextCount(2)
                     .expectComplete()
@@ -452,7 +452,7 @@ class ReactiveCallTests {
         with(at -> {
             Lease other = Locking.anotherHolderOf("order:1", at.locks());
             Flux.range(0, 200)
-                    .flatMap(i -> at.orders().longWait().subscribeOn(Schedulers.parallel()), 200)
+                    .flatMap(_ -> at.orders().longWait().subscribeOn(Schedulers.parallel()), 200)
                     .subscribe();
             await().untilAsserted(() -> assertThat(at.locks().waiting()).containsEntry("order:1", 200));
             other.close();

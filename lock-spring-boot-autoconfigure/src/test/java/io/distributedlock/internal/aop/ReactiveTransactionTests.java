@@ -167,7 +167,7 @@ class ReactiveTransactionTests {
             return operator.transactional(insert().then(note))
                     .then(Mono.just("accepted"))
                     .onErrorResume(IllegalStateException.class, refusal -> Mono.just(refusal.getMessage()))
-                    .delayUntil(message -> operator.transactional(insert()).then(note));
+                    .delayUntil(_ -> operator.transactional(insert()).then(note));
         }
 
         @DistributedLock("order:1")

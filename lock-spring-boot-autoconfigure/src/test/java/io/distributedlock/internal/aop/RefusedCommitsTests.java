@@ -70,7 +70,7 @@ class RefusedCommitsTests {
         TransactionTemplate transaction =
                 new TransactionTemplate(application.getBean(PlatformTransactionManager.class));
         transaction.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
-        transaction.executeWithoutResult(status -> {
+        transaction.executeWithoutResult(_ -> {
             jdbc.update("insert into shipment values (1)");
             work.run();
         });
@@ -145,7 +145,7 @@ class RefusedCommitsTests {
     void lateUnlockLeavesTheOuterLockOpenBehindAnotherReentry() {
         assertOnlyTheNextTransactionCommits(() -> {
             Lock around = lock("order");
-            try (Lease between = locks.acquire(LockRequest.of("order"))) {
+            try (Lease _ = locks.acquire(LockRequest.of("order"))) {
                 assertIsRefused(() -> lock("order"), "order");
                 assertThatThrownBy(around::unlock).hasCauseInstanceOf(LockLostException.class);
             }
@@ -192,7 +192,7 @@ class RefusedCommitsTests {
     @Test
     void outerLeaseStaysOpenIfTheTransactionClosesAnInnerOne() {
         assertOnlyTheNextTransactionCommits(() -> {
-            try (Lease outer = locks.acquire(LockRequest.of("order"))) {
+            try (Lease _ = locks.acquire(LockRequest.of("order"))) {
                 assertIsRefused(locks.acquire(LockRequest.of("order"))::close, "order");
                 assertIsRefused(() -> {});
             }

@@ -202,7 +202,7 @@ class RetryPostProcessorTests {
     @ParameterizedTest
     @ValueSource(strings = {"Spring Retry", "Resilience4j"})
     void eachAttemptTakesTheLockAnew(String library) {
-        run((mails, beans) -> {
+        run((mails, _) -> {
             sender(library).accept(mails);
             assertThat(mails.tokens()).hasSize(3).doesNotHaveDuplicates();
         });
@@ -223,7 +223,7 @@ class RetryPostProcessorTests {
     @ValueSource(strings = {"Spring Retry", "Resilience4j"})
     void configuredAdvisorOrderTakesPrecedence(String library) {
         run(
-                (mails, beans) -> {
+                (mails, _) -> {
                     sender(library).accept(mails);
                     assertThat(mails.tokens())
                             .hasSize(3)
@@ -265,7 +265,7 @@ class RetryPostProcessorTests {
 
     @Test
     void circuitBreakerStillCountsATimeout() {
-        run((mails, beans) -> {
+        run((_, beans) -> {
             SlowMails slow = beans.getBean(SlowMails.class);
 
             assertThat(slow.send()).failsWithin(Duration.ofSeconds(30));

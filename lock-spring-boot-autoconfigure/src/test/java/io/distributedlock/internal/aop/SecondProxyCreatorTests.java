@@ -118,7 +118,7 @@ class SecondProxyCreatorTests {
                     context.getBean(JdbcTransactionManager.class).addListener(new TransactionExecutionListener() {
                         @Override
                         public void afterBegin(TransactionExecution transaction, Throwable failure) {
-                            locks.current("exports").ifPresent(lease -> Locking.lose("exports", locks));
+                            locks.current("exports").ifPresent(_ -> Locking.lose("exports", locks));
                         }
                     });
                     List<String> runs = new CopyOnWriteArrayList<>();

@@ -138,7 +138,7 @@ class SelfShutdownTests {
     @Test
     void methodThatHasCommittedReturnsItsExitCode() {
         run((batch, context) -> assertThat(batch.run(() -> {
-                    new TransactionTemplate(transactions).executeWithoutResult(committed -> {});
+                    new TransactionTemplate(transactions).executeWithoutResult(_ -> {});
                     return exit(context);
                 }))
                 .isEqualTo(7));
@@ -153,11 +153,11 @@ class SelfShutdownTests {
         run((batch, context) -> assertLost(
                 LossReason.SHUTDOWN,
                 () -> transaction.executeWithoutResult(
-                        around -> batch.run(() -> jdbc.update("insert into result values (1)") + exit(context)))));
+                        _ -> batch.run(() -> jdbc.update("insert into result values (1)") + exit(context)))));
         run((batch, context) -> assertLost(
                 LossReason.SHUTDOWN,
                 () -> batch.run(() -> {
-                    transaction.executeWithoutResult(inside -> {
+                    transaction.executeWithoutResult(_ -> {
                         jdbc.update("insert into result values (2)");
                         context.close();
                     });

@@ -21,7 +21,7 @@ final class Statements implements BeanPostProcessor {
     }
 
     private Object watched(Object target, Class<?> type, @Nullable String prepared) {
-        return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+        return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {
             String name = method.getName();
             String sql = arguments != null && arguments[0] instanceof String text ? text : prepared;
             if (target instanceof Statement && name.startsWith("execute")) {

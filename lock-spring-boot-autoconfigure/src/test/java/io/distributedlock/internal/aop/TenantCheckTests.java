@@ -1,6 +1,5 @@
 package io.distributedlock.internal.aop;
 
-import org.springframework.jdbc.datasource.DelegatingDataSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,6 +24,7 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerA
 import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
@@ -76,7 +76,8 @@ class TenantCheckTests {
         withRouter(bean, router, test);
     }
 
-    private static <T> void withRouter(Class<T> bean, AbstractRoutingDataSource router, BiConsumer<T, ApplicationContext> test) {
+    private static <T> void withRouter(
+            Class<T> bean, AbstractRoutingDataSource router, BiConsumer<T, ApplicationContext> test) {
         DataSource main = new DriverManagerDataSource("jdbc:h2:mem:MAIN");
         router.setDefaultTargetDataSource(main);
         router.setTargetDataSources(Map.of("main", main, "north", new DriverManagerDataSource("jdbc:h2:mem:NORTH")));

@@ -59,7 +59,7 @@ class UnlockAfterTransactionTests {
     }
 
     private void writeAnd(Runnable work) {
-        transactions.executeWithoutResult(status -> {
+        transactions.executeWithoutResult(_ -> {
             jdbc.update("insert into shipment values (1)");
             work.run();
         });

@@ -96,7 +96,7 @@ class AsynchronousResultTests {
         }
 
         public StreamingResponseBody body() {
-            return out -> {};
+            return _ -> {};
         }
 
         public Stream<String> stream() {

@@ -22,7 +22,7 @@ class MisplacedLockTests {
         @Bean
         @DistributedLock("seed")
         public CommandLineRunner seed() {
-            return arguments -> {};
+            return _ -> {};
         }
     }
 

@@ -83,7 +83,7 @@ final class SelfInvocations {
             for (long id : ids) {
                 try {
                     ((Payments) shop).pay(id > 0 ? id : new long[] {1}[0]);
-                } catch (IllegalStateException | IllegalArgumentException e) {
+                } catch (IllegalStateException | IllegalArgumentException _) {
                     return;
                 }
             }

@@ -101,7 +101,7 @@ class WorkInsideResultTests {
     @Test
     void hiddenWorkFailsTheCallBeforeItStarts() {
         AtomicBoolean hasStarted = new AtomicBoolean();
-        StreamingResponseBody download = out -> hasStarted.set(true);
+        StreamingResponseBody download = _ -> hasStarted.set(true);
         Flux<String> rows = Flux.just("row").doFirst(() -> hasStarted.set(true));
         Locking.application(Hidden.class).run(context -> {
             Hidden hidden = context.getBean(Hidden.class);

@@ -58,7 +58,7 @@ class BusySchedulerTests extends JobFixture {
     @Test
     void lateTakeoverStandsByAgainIfTheLockIsTaken() {
         missTheGrant();
-        try (Lease other = Locking.anotherHolderOf(JOB, two.engine)) {
+        try (Lease _ = Locking.anotherHolderOf(JOB, two.engine)) {
             submitted.remove().run();
             assertThat(runs).isEmpty();
             awaitStandby();

@@ -49,7 +49,7 @@ class ExitOfOneJobTests {
         @Scheduled(cron = EACH_SECOND)
         @ScheduledLock(name = "streams", takeOver = true)
         public Mono<Void> streams() {
-            return Mono.<Void>never().doOnSubscribe(subscription -> streaming.complete(true));
+            return Mono.<Void>never().doOnSubscribe(_ -> streaming.complete(true));
         }
 
         @Scheduled(cron = EACH_SECOND)

@@ -170,7 +170,7 @@ class FailedRunsTests extends JobFixture {
         });
         Instant next = DUE.plusSeconds(60);
         List<Instant> dueTimes = new CopyOnWriteArrayList<>();
-        try (LockEngine engine = slow.engine) {
+        try (LockEngine _ = slow.engine) {
             duringNextRequest.set(() -> slow.now = next.plusSeconds(1));
 
             slow.runAt(DUE.plusSeconds(20), () -> dueTimes.add(DueTime.current().orElseThrow()));

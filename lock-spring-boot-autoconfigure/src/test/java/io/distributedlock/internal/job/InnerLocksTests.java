@@ -53,7 +53,7 @@ class InnerLocksTests extends JobFixture {
 
     @Test
     void takeoverStartsWhenTheInnerLocksHaveExpired() {
-        die(DUE, dying -> holdInnerLockFor(Duration.ofSeconds(5)));
+        die(DUE, _ -> holdInnerLockFor(Duration.ofSeconds(5)));
 
         standByAt(DUE.plusSeconds(10), this::workUnlessInnerLockIsTaken);
 
@@ -64,7 +64,7 @@ class InnerLocksTests extends JobFixture {
 
     @Test
     void claimThatIsLostDuringTheWaitIsSentAgain() {
-        die(DUE, dying -> {});
+        die(DUE, _ -> {});
         two.whileSleeping = () -> {
             if (two.sleptNanos.get() == Duration.ofSeconds(1).toNanos()) {
                 two.engine.forceRelease(JOB);
@@ -80,7 +80,7 @@ class InnerLocksTests extends JobFixture {
     @Test
     void nextDueTimeWaitsToo() {
         lock = lock.leaseTime(Duration.ofMinutes(3));
-        die(DUE, dying -> holdInnerLockFor(Duration.ofSeconds(20)));
+        die(DUE, _ -> holdInnerLockFor(Duration.ofSeconds(20)));
 
         standByAt(DUE.plusSeconds(60), this::workUnlessInnerLockIsTaken);
 
@@ -90,7 +90,7 @@ class InnerLocksTests extends JobFixture {
     @Test
     void waitDoesNotUseUpTheMaxHoldTime() {
         lock = lock.leaseTime(Duration.ofHours(1)).maxHoldTime(Duration.ofMinutes(1));
-        die(DUE, dying -> {});
+        die(DUE, _ -> {});
         CompletableFuture<Duration> remaining = new CompletableFuture<>();
 
         standByAt(
@@ -104,7 +104,7 @@ class InnerLocksTests extends JobFixture {
 
     @Test
     void shutdownEndsTheWaitAndLeavesTheRunToOthers() {
-        die(DUE, dying -> {});
+        die(DUE, _ -> {});
         two.whileSleeping = () -> two.isStopping = true;
 
         standByAt(DUE, () -> {});
@@ -131,7 +131,7 @@ class InnerLocksTests extends JobFixture {
     /** A wait would stop all tasks of the scheduler, and a standby would repeat an aspect's calls for other tenants. */
     @Test
     void firingThatFindsTheLockFreeStartsImmediately() {
-        die(DUE, dying -> {});
+        die(DUE, _ -> {});
 
         two.runAt(DUE.plusSeconds(60));
 
@@ -141,7 +141,7 @@ class InnerLocksTests extends JobFixture {
 
     @Test
     void standbyDoesNotOccupyTheScheduler() {
-        die(DUE, dying -> {});
+        die(DUE, _ -> {});
         List<Runnable> submitted = new CopyOnWriteArrayList<>();
         Instance third = new Instance("third", store.anotherClient(), submitted::add);
 
@@ -176,7 +176,7 @@ class InnerLocksTests extends JobFixture {
     @Tag("timing")
     void waitFollowsTheLeaseThatTheStoreRenews(Duration renewed, Duration expected) {
         lock = lock.leaseTime(Duration.ofMinutes(6));
-        die(DUE, dying -> {});
+        die(DUE, _ -> {});
         ShortLeases client = new ShortLeases(store.anotherClient());
         Instance third = new Instance("third", client);
         third.whileSleeping = () -> {

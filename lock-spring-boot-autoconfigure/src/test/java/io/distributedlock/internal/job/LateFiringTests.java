@@ -74,7 +74,7 @@ class LateFiringTests extends JobFixture {
     @Test
     void runWithoutARecordedEndIsNotRepeated(CapturedOutput log) {
         method = "unended()";
-        die(DUE, dying -> {});
+        die(DUE, _ -> {});
 
         two.runAt(DUE.plusSeconds(35));
         assertThat(runs).containsExactly("dying");
@@ -86,7 +86,7 @@ class LateFiringTests extends JobFixture {
 
     @Test
     void retryRepeatsARunThatLostItsLock() {
-        die(DUE, dying -> {});
+        die(DUE, _ -> {});
         isRetry = true;
 
         two.runAt(DUE.plusSeconds(1));
@@ -132,7 +132,7 @@ class LateFiringTests extends JobFixture {
     @Test
     void runWithoutItsRecordDoesNotEraseALaterStart() {
         Instance late = failingToRead(1, new IllegalStateException("no reply"));
-        die(DUE.plusSeconds(60), dying -> {});
+        die(DUE.plusSeconds(60), _ -> {});
 
         late.runAt(DUE.plusSeconds(50));
         late.engine.close();

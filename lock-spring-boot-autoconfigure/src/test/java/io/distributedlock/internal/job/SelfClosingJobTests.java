@@ -157,7 +157,7 @@ class SelfClosingJobTests extends SpringJobFixture {
             instance(Closes.class)
                     .withBean("applicationEventMulticaster", SimpleApplicationEventMulticaster.class, () -> events)
                     .run(application -> {
-                        events.setTaskExecutor(tooLate -> {});
+                        events.setTaskExecutor(_ -> {});
                         fireAt(DUE, application);
                     });
         }
@@ -211,7 +211,7 @@ class SelfClosingJobTests extends SpringJobFixture {
         });
         assertThat(outcome(EndlessStream.class)).isEmpty();
 
-        instance.run(application -> {
+        instance.run(_ -> {
             scheduler.runNext();
             await().untilAsserted(() -> assertThat(seen.all).hasSize(2));
         });

@@ -129,7 +129,7 @@ class StandbyFaultsTests extends JobFixture {
     @Test
     void dueTimeWithoutAttemptsLeftIsRecordedAsFailedAfterAFailedWrite() {
         for (int i = 0; i < 3; i++) {
-            die(DUE, dying -> {});
+            die(DUE, _ -> {});
         }
         rejectsNextWrite.add(endNote);
 

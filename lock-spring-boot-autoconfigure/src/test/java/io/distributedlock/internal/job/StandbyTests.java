@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** When a standby instance gives up its claim. Delayed tasks run only when the test says so. */
 class StandbyTests extends JobFixture {
 
-    private static final Executor REJECTING = task -> {
+    private static final Executor REJECTING = _ -> {
         throw new RejectedExecutionException("shut down");
     };
 
@@ -99,7 +99,7 @@ class StandbyTests extends JobFixture {
     @Test
     @Tag("timing") // waits a second for the lock
     void secondClaimOfABusySchedulerWaitsNeitherForItNorForInnerLocks() throws Exception {
-        die(DUE, dying -> {});
+        die(DUE, _ -> {});
         standBy();
         next(delayed).run();
         nobodyWaits();

@@ -63,7 +63,7 @@ class TaskEnvironmentTests extends SpringJobFixture {
                 .withBean(ThreadPoolTaskScheduler.class, () -> real)
                 .run(application -> {
                     LockManager locks = application.getBean(LockManager.class);
-                    try (Lease other = Locking.anotherHolderOf("job", locks)) {
+                    try (Lease _ = Locking.anotherHolderOf("job", locks)) {
                         ManualScheduler.fire(application);
                         await().until(() -> !locks.inspect("job").waiters().isEmpty());
                     }

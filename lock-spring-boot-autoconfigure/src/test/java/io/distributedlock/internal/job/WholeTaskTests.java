@@ -205,7 +205,7 @@ class WholeTaskTests extends SpringJobFixture {
             scheduler.now = DUE.plusSeconds(600);
             application(SpringScheduleTests.Hourly.class)
                     .withBean(LockBackend.class, () -> flaky)
-                    .run(application -> {
+                    .run(_ -> {
                         scheduler.runUntil(() -> !seen.all.isEmpty());
 
                         assertThat(seen.all).containsExactly(DUE);

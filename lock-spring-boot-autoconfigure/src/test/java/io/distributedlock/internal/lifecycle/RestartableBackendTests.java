@@ -17,7 +17,7 @@ class RestartableBackendTests {
     @Test
     void backendOfEachStartReportsPossibleLosses() {
         List<Consumer<Duration>> registered = new ArrayList<>();
-        Consumer<Duration> engine = pause -> {};
+        Consumer<Duration> engine = _ -> {};
         try (RestartableBackend backend = new RestartableBackend("lock.backend", () -> new ForwardingLockBackend() {
             private final LockBackend store = new InMemoryLockBackend();
 

@@ -145,6 +145,6 @@ class DigestTests {
     record Line(String sku, Cart cart) {}
 
     private static String digest(Object value) {
-        return Digest.of(value, any -> ArgumentRole.UNKNOWN);
+        return Digest.of(value, _ -> ArgumentRole.UNKNOWN);
     }
 }

@@ -40,7 +40,7 @@ class UnregisteredClassTests {
     }
 
     private static String digest(Object value) {
-        return Digest.of(value, argument -> ArgumentRole.SUPPLIED);
+        return Digest.of(value, _ -> ArgumentRole.SUPPLIED);
     }
 
     @Test

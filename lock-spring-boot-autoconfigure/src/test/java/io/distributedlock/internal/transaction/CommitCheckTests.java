@@ -96,7 +96,7 @@ class CommitCheckTests {
 
         @DistributedLock(name = "stock", maxHoldTime = SHORT)
         public void loseInATemplate() {
-            new TransactionTemplate(transactions).executeWithoutResult(status -> loseBeforeTheCommitOf(this::write));
+            new TransactionTemplate(transactions).executeWithoutResult(_ -> loseBeforeTheCommitOf(this::write));
         }
 
         @DistributedLock(name = "stock", maxHoldTime = SHORT)
@@ -104,8 +104,7 @@ class CommitCheckTests {
             TransactionTemplate nested = new TransactionTemplate(transactions);
             nested.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
             new TransactionTemplate(transactions)
-                    .executeWithoutResult(
-                            outer -> nested.executeWithoutResult(inner -> loseBeforeTheCommitOf(this::write)));
+                    .executeWithoutResult(_ -> nested.executeWithoutResult(_ -> loseBeforeTheCommitOf(this::write)));
         }
 
         @Transactional
@@ -150,7 +149,7 @@ class CommitCheckTests {
 
         @DistributedLock(name = "stock")
         public void loseAfterAnInnerCommit() {
-            new TransactionTemplate(transactions).executeWithoutResult(status -> write());
+            new TransactionTemplate(transactions).executeWithoutResult(_ -> write());
             Locking.lose("stock", locks);
         }
 
@@ -259,8 +258,7 @@ class CommitCheckTests {
 
     @Test
     void lossIsThrownIfTheMethodHasRolledBack() {
-        run((context, stock) ->
-                assertThatExceptionOfType(LockLostException.class).isThrownBy(stock::loseAndRollBack));
+        run((_, stock) -> assertThatExceptionOfType(LockLostException.class).isThrownBy(stock::loseAndRollBack));
     }
 
     @Test
@@ -278,7 +276,7 @@ class CommitCheckTests {
 
     @Test
     void lossRollsBackATransactionWhoseSavepointBeganUnderTheLock() {
-        run((context, stock) -> {
+        run((context, _) -> {
             LockManager locks = context.getBean(LockManager.class);
             List<Lease> open = new ArrayList<>();
             TransactionTemplate nested = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
@@ -287,7 +285,7 @@ class CommitCheckTests {
             assertThatExceptionOfType(LockLostException.class)
                     .isThrownBy(() -> inTransaction(context, () -> {
                         open.add(locks.acquire(LockRequest.of("stock")));
-                        nested.executeWithoutResult(status -> write(context));
+                        nested.executeWithoutResult(_ -> write(context));
                         Locking.lose("stock", locks);
                     }));
             open.forEach(Lease::close);
@@ -332,7 +330,7 @@ class CommitCheckTests {
 
     @Test
     void lossRollsBackATransactionThatBeganBeforeTheLock() {
-        run((context, stock) -> assertRolledBack(
+        run((context, _) -> assertRolledBack(
                 context,
                 () -> inTransaction(context, () -> {
                     Lease lease = acquireWithShortMaxHoldTime(context);
@@ -344,7 +342,7 @@ class CommitCheckTests {
 
     @Test
     void lossOfAManualLeaseRollsBack() {
-        run((context, stock) -> assertRolledBack(context, () -> {
+        run((context, _) -> assertRolledBack(context, () -> {
             try (Lease lease = acquireWithShortMaxHoldTime(context)) {
                 inTransaction(context, () -> {
                     write(context);
@@ -360,7 +358,7 @@ class CommitCheckTests {
     }
 
     private static void inTransaction(AssertableApplicationContext context, Runnable work) {
-        context.getBean(TransactionTemplate.class).executeWithoutResult(status -> work.run());
+        context.getBean(TransactionTemplate.class).executeWithoutResult(_ -> work.run());
     }
 
     private static void write(AssertableApplicationContext context) {
@@ -426,11 +424,11 @@ class CommitCheckTests {
 
     @Test
     void transactionWithoutALockGetsNoCheck() {
-        run((context, stock) -> {
+        run((context, _) -> {
             List<TransactionSynchronization> registered = new ArrayList<>();
             assertThatCode(() -> context.getBean(TransactionTemplate.class)
-                            .executeWithoutResult(status ->
-                                    registered.addAll(TransactionSynchronizationManager.getSynchronizations())))
+                            .executeWithoutResult(
+                                    _ -> registered.addAll(TransactionSynchronizationManager.getSynchronizations())))
                     .doesNotThrowAnyException();
             assertThat(registered).isEmpty();
         });
@@ -438,7 +436,7 @@ class CommitCheckTests {
 
     @Test
     void transactionManagerGetsTheCheckOnce() {
-        run((context, stock) -> {
+        run((context, _) -> {
             JdbcTransactionManager manager = context.getBean(JdbcTransactionManager.class);
             assertThat(manager.getTransactionExecutionListeners())
                     .filteredOn(CommitCheck.class::isInstance)

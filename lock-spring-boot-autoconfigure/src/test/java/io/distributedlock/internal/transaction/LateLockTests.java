@@ -154,7 +154,7 @@ class LateLockTests {
 
             checkout.inTransaction(() -> {
                 checkout.withoutTransaction(() -> checkout.either(stock::first));
-                suspending.executeWithoutResult(status -> stock.second());
+                suspending.executeWithoutResult(_ -> stock.second());
                 TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                     @Override
                     public void afterCompletion(int status) {

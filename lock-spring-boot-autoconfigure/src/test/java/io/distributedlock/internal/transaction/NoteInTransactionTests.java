@@ -152,7 +152,7 @@ class NoteInTransactionTests {
     void lastTextIsWrittenAfterTheCommit() {
         try (Lease lease = locks.acquire(IMPORT)) {
             lease.leaveNote("0");
-            inTransaction(status -> {
+            inTransaction(_ -> {
                 lease.leaveNote("");
                 assertThat(lease.note()).isEmpty();
                 try (Lease reentered = locks.acquire(IMPORT)) {
@@ -182,7 +182,7 @@ class NoteInTransactionTests {
     @ParameterizedTest
     @ValueSource(strings = {"close", "release", "async", "other thread"})
     void lockInsideATransactionIsKeptUntilTheNoteIsWritten(String how) {
-        inTransaction(status -> {
+        inTransaction(_ -> {
             Lease lease = switch (how) {
                 case "async" -> locks.acquireAsync(IMPORT).join();
                 case "other thread" ->
@@ -205,7 +205,7 @@ class NoteInTransactionTests {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void pendingNoteKeepsTheCallersDecisionAboutTheMinHoldTime(boolean waived) {
-        inTransaction(status -> {
+        inTransaction(_ -> {
             Lease lease = locks.acquire(IMPORT.minHoldTime(Duration.ofHours(1)));
             lease.leaveNote("1");
             if (waived) {
@@ -220,9 +220,9 @@ class NoteInTransactionTests {
     @ValueSource(ints = {PROPAGATION_REQUIRES_NEW, PROPAGATION_NOT_SUPPORTED})
     void laterNoteOutsideTheSuspendedTransactionWins(int propagation) {
         try (Lease lease = locks.acquire(IMPORT)) {
-            inTransaction(outer -> {
+            inTransaction(_ -> {
                 lease.leaveNote("outer");
-                inTransaction(propagation, inner -> {
+                inTransaction(propagation, _ -> {
                     assertThat(lease.note()).as("not committed yet").isEmpty();
                     lease.leaveNote("inner");
                 });
@@ -237,7 +237,7 @@ class NoteInTransactionTests {
     @ValueSource(ints = {PROPAGATION_REQUIRES_NEW, PROPAGATION_NESTED})
     void rollbackOfAnInnerTransactionKeepsTheOuterNote(int propagation) {
         try (Lease lease = locks.acquire(IMPORT)) {
-            inTransaction(outer -> {
+            inTransaction(_ -> {
                 lease.leaveNote("outer");
                 inTransaction(propagation, inner -> {
                     lease.leaveNote("inner");
@@ -254,7 +254,7 @@ class NoteInTransactionTests {
         try (Lease lease = locks.acquire(IMPORT)) {
             inTransaction(status -> {
                 Object savepoint = status.createSavepoint();
-                inTransaction(PROPAGATION_NESTED, nested -> lease.leaveNote("1"));
+                inTransaction(PROPAGATION_NESTED, _ -> lease.leaveNote("1"));
                 assertThat(lease.note()).contains("1");
                 status.rollbackToSavepoint(savepoint);
             });
@@ -266,7 +266,7 @@ class NoteInTransactionTests {
     void noteOfACallbackAfterTheCommitSurvivesItsFailure() {
         try (Lease lease = locks.acquire(IMPORT)) {
             assertThatIllegalStateException()
-                    .isThrownBy(() -> inTransaction(status -> afterCommit(() -> {
+                    .isThrownBy(() -> inTransaction(_ -> afterCommit(() -> {
                         lease.leaveNote("1");
                         throw new IllegalStateException("no mail server");
                     })));
@@ -277,7 +277,7 @@ class NoteInTransactionTests {
     @Test
     void lockThatIsLostBeforeTheCommitRollsBack() {
         try (Lease lease = locks.acquire(IMPORT)) {
-            assertThatThrownBy(() -> inTransaction(status -> {
+            assertThatThrownBy(() -> inTransaction(_ -> {
                         lease.leaveNote("1");
                         Locking.lose("import", locks);
                     }))
@@ -290,7 +290,7 @@ class NoteInTransactionTests {
     @ValueSource(strings = {"was lost", "disk full"})
     void noteThatCannotBeWrittenAfterTheCommitIsLogged(String cause, CapturedOutput output) {
         try (Lease lease = locks.acquire(IMPORT)) {
-            inTransaction(status -> {
+            inTransaction(_ -> {
                 lease.leaveNote("1");
                 afterCommit(
                         cause.equals("was lost")
@@ -314,7 +314,7 @@ class NoteInTransactionTests {
             }
         });
         try (Lease lease = locks.acquire(IMPORT)) {
-            assertThatThrownBy(() -> failing.executeWithoutResult(status -> lease.leaveNote("1")))
+            assertThatThrownBy(() -> failing.executeWithoutResult(_ -> lease.leaveNote("1")))
                     .hasMessage("connection reset");
         }
         assertThat(output).contains("Dropped the note of lock 'import'");
@@ -327,7 +327,7 @@ class NoteInTransactionTests {
         store.keepsNotes = false;
         try (Lease lease = locks.acquire(IMPORT);
                 Lease shared = locks.acquire(LockRequest.of("catalog").shared())) {
-            inTransaction(status -> {
+            inTransaction(_ -> {
                 assertThatIllegalArgumentException().isThrownBy(() -> lease.leaveNote("x".repeat(1_001)));
                 assertThatIllegalStateException().isThrownBy(() -> shared.leaveNote("1"));
                 assertThatThrownBy(() -> lease.leaveNote("1")).isInstanceOf(UnsupportedOperationException.class);
@@ -348,7 +348,7 @@ class NoteInTransactionTests {
                         LockManager.class,
                         () -> LockEngine.builder(otherStore).build())
                 .run(context -> {
-                    inTransaction(status -> {
+                    inTransaction(_ -> {
                         try (Lease one = context.getBean("one", LockManager.class)
                                         .acquire(IMPORT);
                                 Lease other = context.getBean("other", LockManager.class)
@@ -370,7 +370,7 @@ class NoteInTransactionTests {
 
         Runnable failing = () -> runImport(MONDAY, 2);
         assertThatIllegalStateException()
-                .isThrownBy(inOneTransaction ? () -> inTransaction(status -> failing.run()) : failing::run);
+                .isThrownBy(inOneTransaction ? () -> inTransaction(_ -> failing.run()) : failing::run);
         runImport(MONDAY, -1);
 
         assertThat(pages()).containsExactly(0, 1, 2, 3);
@@ -415,7 +415,7 @@ class NoteInTransactionTests {
     void commitListenerWithAnEarlyOrderSeesTheNote() {
         List<String> seen = new ArrayList<>();
         try (Lease lease = locks.acquire(IMPORT)) {
-            inTransaction(status -> {
+            inTransaction(_ -> {
                 lease.leaveNote("1");
                 TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                     @Override

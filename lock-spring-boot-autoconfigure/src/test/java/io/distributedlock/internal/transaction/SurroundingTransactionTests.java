@@ -127,7 +127,7 @@ class SurroundingTransactionTests {
     }
 
     private static void inTransaction(AssertableApplicationContext context, Runnable work) {
-        context.getBean(TransactionTemplate.class).executeWithoutResult(status -> work.run());
+        context.getBean(TransactionTemplate.class).executeWithoutResult(_ -> work.run());
     }
 
     @Test
@@ -227,7 +227,7 @@ class SurroundingTransactionTests {
 
     @Test
     void manualLeaseIsKeptUntilTheTransactionHasCompleted() {
-        run((context, orders) -> {
+        run((context, _) -> {
             LockManager locks = context.getBean(LockManager.class);
             inTransaction(context, () -> {
                 try (Lease lease = locks.acquire(LockRequest.of("stock"))) {

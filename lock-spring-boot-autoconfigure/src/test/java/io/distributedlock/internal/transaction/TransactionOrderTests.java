@@ -110,7 +110,7 @@ class TransactionOrderTests {
     }
 
     private static void inTransaction(ApplicationContext context, Runnable work) {
-        context.getBean(TransactionTemplate.class).executeWithoutResult(status -> work.run());
+        context.getBean(TransactionTemplate.class).executeWithoutResult(_ -> work.run());
     }
 
     private static List<String> held(ApplicationContext context) {

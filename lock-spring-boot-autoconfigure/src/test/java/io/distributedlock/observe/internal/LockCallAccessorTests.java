@@ -51,7 +51,7 @@ class LockCallAccessorTests {
 
         @DistributedLock("order:1")
         public Mono<String> later() {
-            return Mono.delay(Duration.ofMillis(1)).map(tick -> current() + ", " + reentered());
+            return Mono.delay(Duration.ofMillis(1)).map(_ -> current() + ", " + reentered());
         }
 
         @DistributedLock("order:1")

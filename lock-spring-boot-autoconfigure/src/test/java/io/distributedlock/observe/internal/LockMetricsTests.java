@@ -56,7 +56,7 @@ class LockMetricsTests {
 
     @BeforeEach
     void listen() {
-        metrics = new LockMetrics(() -> registry, () -> Stream.<LockManager>of(engine), name -> false);
+        metrics = new LockMetrics(() -> registry, () -> Stream.<LockManager>of(engine), _ -> false);
         engine = LockEngine.builder(backend)
                 .listener(metrics)
                 .shutdownTimeout(ZERO)
@@ -74,9 +74,9 @@ class LockMetricsTests {
     void oldestLeaseIsMeasuredUnlessItIsALeaders() {
 
         TimeGauge oldest = registry.get("lock.held.oldest").timeGauge();
-        try (Lease leader = CallOptions.ELECTION.applyTo(
+        try (Lease _ = CallOptions.ELECTION.applyTo(
                 () -> engine.acquire(LockRequest.of("leader:import").template("leader:import")))) {
-            try (Lease lease = engine.acquire(order(1))) {
+            try (Lease _ = engine.acquire(order(1))) {
                 await().until(() -> oldest.value() > 0);
             }
 
@@ -86,9 +86,9 @@ class LockMetricsTests {
 
     @Test
     void onlyTheWaitsOfJobsAndCandidatesCountAsStandby() {
-        try (Lease job = CallOptions.JOB.applyTo(
+        try (Lease _ = CallOptions.JOB.applyTo(
                         () -> engine.acquire(LockRequest.of("import").template("import")));
-                Lease lease = engine.acquire(order(1))) {
+                Lease _ = engine.acquire(order(1))) {
             engine.held().forEach(held -> metrics.acquired(held, Duration.ofSeconds(5)));
         }
 
@@ -245,7 +245,7 @@ class LockMetricsTests {
         LeaseInfo suspect = new LeaseInfo("b", null, "i", 1, LockMode.EXCLUSIVE, Instant.now(), ZERO, "t", true);
         when(unsure.held()).thenReturn(List.of(known, suspect));
         MeterRegistry own = new SimpleMeterRegistry();
-        new LockMetrics(() -> own, () -> Stream.of(unsure), name -> false).bindTo(own);
+        new LockMetrics(() -> own, () -> Stream.of(unsure), _ -> false).bindTo(own);
         System.gc(); // only the gauges refer to the binder
 
         assertThat(own.get("lock.held").gauge().value()).isEqualTo(2);

@@ -126,7 +126,7 @@ class LockTraceTests {
         void inSpan(String name, Runnable work) {
             Tracer tracer = context.getBean(Tracer.class);
             Span span = tracer.nextSpan().name(name).start();
-            try (Tracer.SpanInScope scope = tracer.withSpan(span)) {
+            try (Tracer.SpanInScope _ = tracer.withSpan(span)) {
                 work.run();
             } finally {
                 span.end();
@@ -135,7 +135,7 @@ class LockTraceTests {
 
         Map<String, SpanData> spans() {
             return context.getBean(InMemorySpanExporter.class).getFinishedSpanItems().stream()
-                    .collect(Collectors.toMap(SpanData::getName, Function.identity(), (first, next) -> first));
+                    .collect(Collectors.toMap(SpanData::getName, Function.identity(), (first, _) -> first));
         }
     }
 

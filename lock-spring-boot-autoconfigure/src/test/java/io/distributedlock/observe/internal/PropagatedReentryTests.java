@@ -52,7 +52,7 @@ class PropagatedReentryTests {
 
         @DistributedLock("order:1")
         public Throwable blocking(Supplier<CompletableFuture<?>> work) {
-            return work.get().handle((value, failure) -> failure).join();
+            return work.get().handle((_, failure) -> failure).join();
         }
 
         @Async
@@ -101,7 +101,7 @@ class PropagatedReentryTests {
     void successiveTasksReenter() {
         application.run(context -> {
             Orders orders = context.getBean(Orders.class);
-            Function<Object, CompletableFuture<Object>> step = before -> task(orders, () -> "done");
+            Function<Object, CompletableFuture<Object>> step = _ -> task(orders, () -> "done");
 
             assertThat(orders.future(() -> step.apply("").thenCompose(step).thenCompose(step)))
                     .succeedsWithin(30, SECONDS);

@@ -31,7 +31,7 @@ abstract class CallClauses extends ManagerClauses {
         Lease lease = both.resultOf(call.granted()).leases().getFirst();
 
         long reentered = both.resultOf(both.onAnotherThread(() -> {
-            try (LockCall.Scope scope = call.enter();
+            try (LockCall.Scope _ = call.enter();
                     Lease inner = one.acquire(both.atOnce())) {
                 return inner.fencingToken();
             }

@@ -47,7 +47,7 @@ abstract class DeadlockClauses extends ManagerClauses {
                 try (Lease second = engine.acquire(next)) {
                     return first.isHeld() && second.isHeld();
                 }
-            } catch (LockDeadlockException ended) {
+            } catch (LockDeadlockException _) { // ended
                 return false;
             }
         });

@@ -29,7 +29,7 @@ abstract class HandOffClauses extends ManagerClauses {
     void isANewGrant() throws Exception {
         Lease before = one.acquireAsync(both.request()).join();
         List<CompletableFuture<Lease>> waiting = IntStream.range(0, 3)
-                .mapToObj(i -> one.acquireAsync(both.request()))
+                .mapToObj(_ -> one.acquireAsync(both.request()))
                 .toList();
         for (CompletableFuture<Lease> next : waiting) {
             assertThat(next).isNotDone();
@@ -71,7 +71,7 @@ abstract class HandOffClauses extends ManagerClauses {
         AtomicBoolean enough = new AtomicBoolean();
         Turns turns = new Turns(both);
         List<CompletableFuture<Boolean>> localCallers = IntStream.range(0, 8)
-                .mapToObj(i -> both.onAnotherThread(() -> {
+                .mapToObj(_ -> both.onAnotherThread(() -> {
                     while (!enough.get()) {
                         turns.take(one);
                     }

@@ -155,7 +155,7 @@ final class Instances implements AutoCloseable {
     /** Shuts both instances down, which releases any open leases, and checks that nothing is left in the store. */
     @Override
     public void close() throws Exception {
-        try (BackendFixture closing = fixture) {
+        try (BackendFixture _ = fixture) {
             one.stopNow();
             two.stopNow();
             one.close();

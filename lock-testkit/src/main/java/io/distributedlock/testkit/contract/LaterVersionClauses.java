@@ -22,7 +22,7 @@ abstract class LaterVersionClauses extends Clauses {
     void keepsOthersOut() throws Exception {
         Optional<AutoCloseable> foreign = scene.fixture.holdAsLaterVersion(name);
         assumeTrue(foreign.isPresent(), "this fixture cannot write to the store directly");
-        try (AutoCloseable holder = foreign.get()) {
+        try (AutoCloseable _ = foreign.get()) {
             assertThat(scene.tryAcquire(one, scene.claim())).isEmpty();
             assertThat(scene.tryAcquire(one, scene.shared())).isEmpty();
             assertThat(scene.tryAcquire(two, scene.shared(3))).isEmpty();
@@ -37,7 +37,7 @@ abstract class LaterVersionClauses extends Clauses {
         assumeTrue(foreign.isPresent(), "this fixture cannot write to the store directly");
         LockClaim waiter = scene.withLongWait(scene.shared());
         CompletableFuture<?> waiting;
-        try (AutoCloseable holder = foreign.get()) {
+        try (AutoCloseable _ = foreign.get()) {
             waiting = scene.queue(one, waiter);
             assertThat(waiting).isNotDone();
         }

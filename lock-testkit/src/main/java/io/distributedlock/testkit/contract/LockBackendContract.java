@@ -46,7 +46,7 @@ public abstract class LockBackendContract {
 
     @AfterEach
     final void closeScene() throws Exception {
-        try (BackendFixture closing = scene.fixture) {
+        try (BackendFixture _ = scene.fixture) {
             scene.clean();
             scene.assertNothingIsLeft();
         }

@@ -34,7 +34,7 @@ abstract class LossClauses extends ManagerClauses {
     void isNoticed() throws Exception {
         Lease lease = one.acquire(both.shortLease());
         CompletableFuture<Boolean> heldWhenNotified =
-                lease.lost().thenApply(reason -> lease.isHeld()).toCompletableFuture();
+                lease.lost().thenApply(_ -> lease.isHeld()).toCompletableFuture();
 
         both.fixture.expire(name);
 

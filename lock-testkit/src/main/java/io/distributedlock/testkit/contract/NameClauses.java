@@ -84,8 +84,8 @@ abstract class NameClauses extends Clauses {
                     .contains(grant.claim().holder());
             assertThat(scene.resultOf(two.inspect(similar)).name()).isEqualTo(similar);
         });
-        grants.forEach((similar, grant) ->
-                assertThat(scene.release(one, grant.claim())).isTrue());
+        grants.forEach(
+                (_, grant) -> assertThat(scene.release(one, grant.claim())).isTrue());
     }
 
     @Test

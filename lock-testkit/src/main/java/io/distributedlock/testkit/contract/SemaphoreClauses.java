@@ -82,7 +82,7 @@ abstract class SemaphoreClauses extends ManagerClauses {
         List<CompletableFuture<Long>> callers = new ArrayList<>();
         for (int i = 0; i < 40; i++) {
             callers.add(one.acquireAsync(longWait)
-                    .thenCompose(lease -> lease.releaseAsync().thenApply(outcome -> lease.fencingToken())));
+                    .thenCompose(lease -> lease.releaseAsync().thenApply(_ -> lease.fencingToken())));
         }
         both.awaitWaiter();
 
@@ -176,7 +176,7 @@ abstract class SemaphoreClauses extends ManagerClauses {
             Optional<Lease> permit = engine.tryAcquire(permit().waitTime(wait));
             permit.ifPresent(Lease::close);
             return permit.isPresent();
-        } catch (LockBackendException noReply) {
+        } catch (LockBackendException _) { // no reply
             return false;
         }
     }

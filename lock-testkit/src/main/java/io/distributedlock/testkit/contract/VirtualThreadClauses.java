@@ -80,7 +80,7 @@ abstract class VirtualThreadClauses extends ManagerClauses {
         }
         LockCall call = two.startCall(List.of(shared));
         try (LeaseGroup group = call.granted().join();
-                LockCall.Scope scope = call.enter()) {
+                LockCall.Scope _ = call.enter()) {
             group.ensureHeld();
         }
     }

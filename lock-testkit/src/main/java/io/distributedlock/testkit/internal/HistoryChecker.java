@@ -73,7 +73,7 @@ public final class HistoryChecker {
     public List<String> violations() {
         Map<String, List<Hold>> byName = new TreeMap<>();
         holds.forEach(hold ->
-                byName.computeIfAbsent(hold.name(), name -> new ArrayList<>()).add(hold));
+                byName.computeIfAbsent(hold.name(), _ -> new ArrayList<>()).add(hold));
         List<String> found = new ArrayList<>();
         byName.values().forEach(history -> check(history, found));
         return found;

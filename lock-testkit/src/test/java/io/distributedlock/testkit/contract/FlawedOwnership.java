@@ -142,7 +142,7 @@ final class FlawedOwnership {
             @Override
             public CompletableFuture<Boolean> leaveNote(String name, long token, String text) {
                 return store.note(name, Long.MAX_VALUE >> 11)
-                        .thenCompose(note -> store.leaveNote(name, Long.MAX_VALUE >> 11, text));
+                        .thenCompose(_ -> store.leaveNote(name, Long.MAX_VALUE >> 11, text));
             }
         };
     }

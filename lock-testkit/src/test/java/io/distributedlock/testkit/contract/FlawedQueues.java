@@ -57,7 +57,7 @@ final class FlawedQueues {
             @Override
             public CompletableFuture<Boolean> release(LockClaim claim, Duration keep) {
                 return CompletableFuture.runAsync(() -> {}, in(Duration.ofMillis(50)))
-                        .thenCompose(late -> super.release(claim, keep));
+                        .thenCompose(_ -> super.release(claim, keep));
             }
         };
     }

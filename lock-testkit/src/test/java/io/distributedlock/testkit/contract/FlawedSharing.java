@@ -44,7 +44,7 @@ final class FlawedSharing {
         @Override
         public CompletableFuture<Optional<LockGrant>> acquire(LockClaim claim) {
             if (isShared(claim)) {
-                names.computeIfAbsent(claim.holder(), holder -> nameFor(claim));
+                names.computeIfAbsent(claim.holder(), _ -> nameFor(claim));
             }
             return super.acquire(moved(claim))
                     .thenApply(granted -> granted.map(grant -> new LockGrant(
@@ -104,7 +104,7 @@ final class FlawedSharing {
                 if (claim.permits() == 0) {
                     return super.acquire(claim);
                 }
-                int first = permits.computeIfAbsent(claim.name(), name -> claim.permits());
+                int first = permits.computeIfAbsent(claim.name(), _ -> claim.permits());
                 return super.acquire(claim.shared(first));
             }
         };
@@ -173,7 +173,7 @@ final class FlawedSharing {
                                 .orElseThrow();
                 LockInfo.Holder first = info.holders().get(0);
                 LockClaim claim = LockClaim.exclusive(name, first.holder(), Duration.ZERO, first.info());
-                return super.release(claim, Duration.ZERO).thenApply(released -> token);
+                return super.release(claim, Duration.ZERO).thenApply(_ -> token);
             }
         };
     }

@@ -44,7 +44,7 @@ final class FlawedTokens {
                 }
                 return super.acquire(claim)
                         .thenApply(granted -> granted.map(grant ->
-                                withToken(grant, starts.merge(claim.name(), grant.token(), (last, own) -> last + 1))));
+                                withToken(grant, starts.merge(claim.name(), grant.token(), (last, _) -> last + 1))));
             }
         };
     }
@@ -53,7 +53,7 @@ final class FlawedTokens {
         return new ForwardingBackend(backend) {
             @Override
             public CompletableFuture<Long> forceRelease(String name) {
-                return super.forceRelease(name).thenApply(token -> 1L);
+                return super.forceRelease(name).thenApply(_ -> 1L);
             }
         };
     }

@@ -116,7 +116,7 @@ final class FencedResource {
             String resource = Fence.resourceOf("laboratory-" + sample, store);
             fence.enter(resource, new FencingToken("laboratory", fence.epoch(), claim.token, holder));
             return Outcome.ACCEPTED;
-        } catch (StaleTokenException e) {
+        } catch (StaleTokenException _) {
             return Outcome.REFUSED;
         }
     }

@@ -81,7 +81,7 @@ final class InstanceProcess {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 reports.accept(Arrays.asList(line.split("\t", -1)));
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The process was killed in the middle of a line.
         } finally {
             end.run();
@@ -92,7 +92,7 @@ final class InstanceProcess {
         try {
             process.getOutputStream().write((String.join("\t", command) + "\n").getBytes(StandardCharsets.UTF_8));
             process.getOutputStream().flush();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The process has exited, which the reader thread detects.
         }
     }
@@ -128,7 +128,7 @@ final class InstanceProcess {
             if (!process.waitFor(nanoTime - System.nanoTime(), TimeUnit.NANOSECONDS)) {
                 kill();
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             kill();
             Thread.currentThread().interrupt();
         }
@@ -137,7 +137,7 @@ final class InstanceProcess {
     private static void close(Process process) {
         try {
             process.getOutputStream().close();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The process has already exited.
         }
     }

@@ -67,7 +67,7 @@ final class Visitor {
                                 : SseEmitter.event().data(event));
             }
             emitter.complete();
-        } catch (IOException | IllegalStateException | InterruptedException e) {
+        } catch (IOException | IllegalStateException | InterruptedException _) {
             // The page is closed, and the server ends the request. Completing it here would race with that.
         } finally {
             left.accept(this);

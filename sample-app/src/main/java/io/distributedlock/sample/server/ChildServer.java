@@ -71,9 +71,9 @@ final class ChildServer {
             if (WINDOWS || !process.waitFor(10, TimeUnit.SECONDS)) {
                 process.destroy();
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             process.destroy();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             process.destroy();
             Thread.currentThread().interrupt();
         }

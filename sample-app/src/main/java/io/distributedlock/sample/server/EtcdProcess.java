@@ -52,7 +52,7 @@ final class EtcdProcess implements StoreServer {
             health.setConnectTimeout(1000);
             health.setReadTimeout(5000);
             return health.getResponseCode() == HttpURLConnection.HTTP_OK;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

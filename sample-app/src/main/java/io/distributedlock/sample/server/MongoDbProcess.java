@@ -52,7 +52,7 @@ final class MongoDbProcess implements StoreServer {
                 admin.runCommand(new Document("replSetInitiate", new Document()));
             }
             return state.getBoolean("isWritablePrimary", false);
-        } catch (MongoException stillStarting) {
+        } catch (MongoException _) { // still starting
             return false;
         }
     }

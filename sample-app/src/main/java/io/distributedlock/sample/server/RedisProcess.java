@@ -51,7 +51,7 @@ final class RedisProcess implements StoreServer {
             socket.setSoTimeout(1000);
             socket.getOutputStream().write("PING\r\n".getBytes(StandardCharsets.US_ASCII));
             return socket.getInputStream().read() == '+';
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

@@ -77,7 +77,7 @@ final class SharedStore implements AutoCloseable {
         try (Socket socket = new Socket(
                 InetAddress.getLoopbackAddress(), RunningStore.read(detailsFile).port())) {
             return socket.isConnected();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }
@@ -85,7 +85,7 @@ final class SharedStore implements AutoCloseable {
     private boolean isFirst() throws IOException {
         try {
             return lockFile.tryLock() != null;
-        } catch (OverlappingFileLockException sameJvm) {
+        } catch (OverlappingFileLockException _) { // the same JVM
             return false;
         }
     }
@@ -124,7 +124,7 @@ final class SharedStore implements AutoCloseable {
                     log.info("The instance that ran {} has ended: this one runs it now", joined.product());
                 }
             }
-        } catch (OverlappingFileLockException sameJvm) {
+        } catch (OverlappingFileLockException _) { // the same JVM
             log.debug("The instance that runs the store is in this JVM, and ends with it");
         } catch (IOException e) {
             if (!closed) {
@@ -143,7 +143,7 @@ final class SharedStore implements AutoCloseable {
     private static boolean isFree(int port) {
         try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             return socket.isBound();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

@@ -57,7 +57,7 @@ public enum StoreKind {
             case ZOOKEEPER -> new EmbeddedZooKeeper();
             case REDIS -> new RedisProcess();
             case REDIS_QUORUM ->
-                new SeveralServers(ports(0).mapToObj(i -> new RedisProcess()).toList());
+                new SeveralServers(ports(0).mapToObj(_ -> new RedisProcess()).toList());
             case ETCD -> new EtcdProcess();
             case MONGODB -> new MongoDbProcess();
         };

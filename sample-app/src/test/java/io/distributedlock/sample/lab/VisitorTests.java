@@ -18,8 +18,7 @@ class VisitorTests {
     /** Completes with the visitor's thread. */
     private final CompletableFuture<Thread> left = new CompletableFuture<>();
 
-    private final Visitor visitor =
-            new Visitor(emitter, List.of("first"), gone -> left.complete(Thread.currentThread()));
+    private final Visitor visitor = new Visitor(emitter, List.of("first"), _ -> left.complete(Thread.currentThread()));
 
     @Test
     void closingCompletesTheResponse() throws InterruptedException {

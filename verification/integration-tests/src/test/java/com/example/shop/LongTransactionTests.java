@@ -94,7 +94,7 @@ class LongTransactionTests {
     }
 
     private void transaction(Runnable code) {
-        new TransactionTemplate(manager).executeWithoutResult(status -> code.run());
+        new TransactionTemplate(manager).executeWithoutResult(_ -> code.run());
     }
 
     private List<String> runInTransaction(Runnable code) {
@@ -134,7 +134,7 @@ class LongTransactionTests {
             work(1_000);
         };
 
-        assertThat(run(() -> List.of(1, 2, 3).forEach(again -> transaction(code))))
+        assertThat(run(() -> List.of(1, 2, 3).forEach(_ -> transaction(code))))
                 .singleElement()
                 .asString()
                 .contains(
@@ -244,7 +244,7 @@ class LongTransactionTests {
         assertThat(runInTransaction(() -> {
                     locks.acquire(CREDITS).close();
                     work(10_000);
-                    inner.executeWithoutResult(status -> locks.acquire(CREDITS).close());
+                    inner.executeWithoutResult(_ -> locks.acquire(CREDITS).close());
                 }))
                 .singleElement()
                 .asString()
@@ -360,7 +360,7 @@ class LongTransactionTests {
     private boolean isFree() {
         return locks.acquireAsync(CREDITS.waitTime(Duration.ZERO))
                 .thenAccept(Lease::close)
-                .handle((closed, refusal) -> refusal == null)
+                .handle((_, refusal) -> refusal == null)
                 .join();
     }
 

@@ -48,7 +48,7 @@ class OpenLeaseTests {
             Locking.application(Imports.class).withBean(JdbcTransactionManager.class, () -> manager);
 
     private void commit() {
-        new TransactionTemplate(manager).executeWithoutResult(status -> {});
+        new TransactionTemplate(manager).executeWithoutResult(_ -> {});
     }
 
     private static void closeOnAWorker(Lease lease) {
@@ -80,7 +80,7 @@ class OpenLeaseTests {
     void adviceNeedsNoRecordedPlace(boolean hasTemplate) {
         application.run(context -> {
             LockManager locks = context.getBean(LockManager.class);
-            try (Lease lease =
+            try (Lease _ =
                     locks.acquire(hasTemplate ? IMPORT.template("import") : IMPORT.maxHoldTime(Duration.ofHours(1)))) {
                 Locking.lose("import", locks);
 

@@ -106,7 +106,7 @@ public abstract class AloneTable {
                 ? slow
                 : () -> application.context.publishEvent(new Application.Committed(slow));
         Future<?> other = application.executor.submit(
-                () -> application.transactions.executeWithoutResult(status -> inTransaction.run()));
+                () -> application.transactions.executeWithoutResult(_ -> inTransaction.run()));
         try {
             started.get(1, TimeUnit.MINUTES);
             play(application, elsewhere, traces);

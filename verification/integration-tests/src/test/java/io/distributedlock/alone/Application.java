@@ -127,7 +127,7 @@ final class Application implements AutoCloseable {
 
     void start(Class<?> infrastructure, boolean hasLibrary, Collection<Class<?>> beans) throws ClassNotFoundException {
         jdbc.execute("create table written (id varchar(40)); create index on written (id)");
-        observations.observationConfig().observationHandler(any -> true);
+        observations.observationConfig().observationHandler(_ -> true);
         TestPropertyValues.of("lock.backend=memory", "lock.shutdown-timeout=1s").applyTo(context);
         context.registerBean(Application.class, () -> this, definition -> definition.setDestroyMethodName(""));
         context.registerBean(ObservationRegistry.class, () -> observations);

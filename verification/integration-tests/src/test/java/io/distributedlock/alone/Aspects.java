@@ -82,7 +82,7 @@ public final class Aspects {
         if (first instanceof CompletableFuture<?> future
                 && Stream.of(call.getArgs()).anyMatch(Attempts.class::isInstance)) {
             CompletableFuture<?> second = (CompletableFuture<?>) call.proceed();
-            return future.handle((value, failure) -> second).thenCompose(last -> last);
+            return future.handle((_, _) -> second).thenCompose(last -> last);
         }
         if (first instanceof Mono<?> mono) {
             return mono.then((Mono<?>) call.proceed());

@@ -51,7 +51,7 @@ final class Call {
 
     Map<String, String> play() {
         beginRequest();
-        try (Observation.Scope scope =
+        try (Observation.Scope _ =
                 Observation.start("request", application.observations).openScope()) {
             callAsTheCallerDoes();
             trace.addThread("afterwards", application.observations);
@@ -80,7 +80,7 @@ final class Call {
     private void callAsTheCallerDoes() {
         Application.Services services = application.context.getBean(Application.Services.class);
         switch (scenario.caller()) {
-            case IN_TRANSACTION -> application.transactions.executeWithoutResult(status -> call());
+            case IN_TRANSACTION -> application.transactions.executeWithoutResult(_ -> call());
             case IN_SAME_LOCK -> services.inLock(work.lock(), this::call);
             case IN_OTHER_LOCK -> services.inLock("around " + work.lock(), this::call);
             default -> call();
@@ -127,7 +127,7 @@ final class Call {
             return null;
         }
         if (scenario.kind() == Kind.TRANSACTION_LISTENER) {
-            application.transactions.executeWithoutResult(status -> application.context.publishEvent(work));
+            application.transactions.executeWithoutResult(_ -> application.context.publishEvent(work));
             return null;
         }
         return invoke(application, bean, scenario.kind().methodName(), work);

@@ -45,7 +45,7 @@ record Callbacks(Work work) implements TransactionSynchronization {
         @Override
         public Mono<Void> afterCommit() {
             return Mono.<Void>fromRunnable(callbacks::afterCommit)
-                    .doOnError(failure -> callbacks.work.unfinished.decrementAndGet());
+                    .doOnError(_ -> callbacks.work.unfinished.decrementAndGet());
         }
 
         @Override

@@ -79,7 +79,7 @@ final class Trace {
                     .atMost(TIMEOUT)
                     .until(condition);
             return true;
-        } catch (ConditionTimeoutException e) {
+        } catch (ConditionTimeoutException _) {
             return false;
         }
     }

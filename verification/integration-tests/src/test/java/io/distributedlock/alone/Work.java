@@ -160,7 +160,7 @@ public final class Work {
     private Flux<Object> stream(int size) {
         Flux<Object> values = Flux.range(1, ending == Ending.EMPTY ? 0 : size).cast(Object.class);
         Flux<Object> source = ending.hangs()
-                ? Mono.fromFuture(future, true).flux().doOnRequest(demand -> started.complete(true))
+                ? Mono.fromFuture(future, true).flux().doOnRequest(_ -> started.complete(true))
                 : ending.fails() ? values.take(size - 1).concatWith(Mono.error(failure)) : values;
         return Flux.deferContextual(context -> {
             runs.incrementAndGet();
@@ -172,7 +172,7 @@ public final class Work {
                             .sql("insert into written values ($1)")
                             .bind(0, id)
                             .then())
-                    .thenMany(source.doOnSubscribe(subscription -> unfinished.incrementAndGet())
+                    .thenMany(source.doOnSubscribe(_ -> unfinished.incrementAndGet())
                             .doOnRequest(demand -> trace.add("demand", demand > 1_000_000 ? "all" : demand))
                             .doFinally(signal -> {
                                 trace.add("signals", signal);

@@ -81,7 +81,7 @@ final class BusyShop implements AutoCloseable {
         try {
             locks.acquire(LockRequest.of("order:" + caller)).close();
             calls.incrementAndGet(caller);
-        } catch (LockException duringTheFault) {
+        } catch (LockException _) {
             // The tests wait for calls that succeed.
         }
     }

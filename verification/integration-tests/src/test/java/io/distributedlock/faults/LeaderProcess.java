@@ -55,7 +55,7 @@ final class LeaderProcess implements LeaderElection.Listener {
         while (true) {
             try {
                 election.runIfLeader(ROLE, () -> instance.write(locks));
-            } catch (LockLostException late) {
+            } catch (LockLostException _) {
                 // The process was paused mid-task: its write was either rejected or came before the next leader's.
             }
             Thread.sleep(10); // the interval of a continuously running job

@@ -41,7 +41,7 @@ class StarvedInstanceTests {
                 LockEngine holder = LockEngine.builder(backend)
                         .leaseTime(Duration.ofMinutes(5))
                         .build();
-                LeaseGroup held = holder.acquireAll(List.of(LockRequest.of("catalog"), LockRequest.of("prices")));
+                LeaseGroup _ = holder.acquireAll(List.of(LockRequest.of("catalog"), LockRequest.of("prices")));
                 ChildJvm starved = ChildJvm.startOnOneProcessor(
                         StarvedProcess.class, "--lock.redis.url=" + redis.uri(), "--lock.namespace=shop")) {
             RedisCommands<String, String> server = client.connect().sync();

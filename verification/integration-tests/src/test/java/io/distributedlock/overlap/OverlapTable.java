@@ -99,7 +99,7 @@ public abstract class OverlapTable {
         }
         return instances.compute(
                 name + isTransactional,
-                (key, known) -> known != null && known.context().isActive()
+                (_, known) -> known != null && known.context().isActive()
                         ? known
                         : Instance.start(backend, current, beans, properties));
     }

@@ -72,7 +72,7 @@ public final class Work {
     /** Starts the commit or rollback. Like a database, it goes on whether or not its caller still waits. */
     CompletableFuture<Boolean> completeTransaction() {
         stopped.complete(true);
-        return mayGoOn.thenApply(open -> {
+        return mayGoOn.thenApply(_ -> {
             events.add("transaction ended");
             return ended.complete(true);
         });

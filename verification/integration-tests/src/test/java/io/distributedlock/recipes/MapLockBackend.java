@@ -39,7 +39,7 @@ class MapLockBackend extends QueueBackend {
     // Returns the new value of "written"; empty if the row exists already, or no row was changed.
     @Override
     protected OptionalLong write(Write write) {
-        Stored after = locks.compute(namespace + ":" + write.name(), (name, before) -> {
+        Stored after = locks.compute(namespace + ":" + write.name(), (_, before) -> {
             long version = before == null ? 0 : before.version();
             return version == write.expected() ? new Stored(write.version(), write.queue(), clock(), 0) : before;
         });

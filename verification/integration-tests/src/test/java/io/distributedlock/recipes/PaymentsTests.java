@@ -31,7 +31,7 @@ class PaymentsTests {
 
     @Test
     void paysOneAtATime() {
-        try (Lease other = locks.acquireAsync(LockRequest.of("order:7")).join()) {
+        try (Lease _ = locks.acquireAsync(LockRequest.of("order:7")).join()) {
             assertThatExceptionOfType(LockNotAcquiredException.class).isThrownBy(() -> payments.pay(7L));
         }
     }

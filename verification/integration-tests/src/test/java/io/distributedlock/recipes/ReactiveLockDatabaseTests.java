@@ -35,7 +35,7 @@ class ReactiveLockDatabaseTests {
     void instancesExcludeEachOtherWithoutASecondTransactionManager() {
         shop.run(one -> shop.run(two -> {
             assertThat(one).doesNotHaveBean(PlatformTransactionManager.class).doesNotHaveBean(Fence.class);
-            try (Lease lease = Locking.anotherHolderOf("order:7", one.getBean(LockManager.class))) {
+            try (Lease _ = Locking.anotherHolderOf("order:7", one.getBean(LockManager.class))) {
                 assertThat(Locking.isFree("order:7", two.getBean(LockManager.class)))
                         .isFalse();
             }

@@ -83,7 +83,7 @@ class RecipesTests {
     @Test
     void eachUserGetsOneDigestPerHour() {
         application(
-                (context, locks) -> {
+                (context, _) -> {
                     Recipes.Digests digests = context.getBean(Recipes.Digests.class);
                     for (String user : List.of("ann", "ann", "bob", "ann")) {
                         digests.send(user);
@@ -140,7 +140,7 @@ class RecipesTests {
                 (context, locks) -> {
                     Recipes.Partner partner = context.getBean(Recipes.Partner.class);
                     List<Lease> others = new ArrayList<>(IntStream.range(0, 10)
-                            .mapToObj(i -> locks.acquireAsync(
+                            .mapToObj(_ -> locks.acquireAsync(
                                             LockRequest.of("partner").permits(10))
                                     .join())
                             .toList());

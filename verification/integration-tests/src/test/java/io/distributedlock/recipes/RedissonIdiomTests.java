@@ -140,7 +140,7 @@ class RedissonIdiomTests {
 
     @Test
     void closeWithoutAGuardDoesNotThrowAfterALoss() {
-        try (Lease lease = locks.acquire(LockRequest.of(name))) {
+        try (Lease _ = locks.acquire(LockRequest.of(name))) {
             Locking.lose(name, locks);
         }
         orders.inTransaction(() -> {});

@@ -131,7 +131,7 @@ class NextRequestTests {
     }
 
     private List<Lease> leaveOpen(Way way, LockEngine locks) {
-        way.run(locks, name, close -> open.addAll(locks.currentAll()));
+        way.run(locks, name, _ -> open.addAll(locks.currentAll()));
         return open;
     }
 
@@ -146,7 +146,7 @@ class NextRequestTests {
 
     private String visit() {
         String id = UUID.randomUUID().toString();
-        transactions.executeWithoutResult(status -> database.update("insert into visit values (?)", id));
+        transactions.executeWithoutResult(_ -> database.update("insert into visit values (?)", id));
         return id;
     }
 }

@@ -26,7 +26,7 @@ class TomcatHolderTests extends HolderContract {
                 tomcat.getParent().getPipeline().addValve(new ValveBase(true) {
                     @Override
                     public void invoke(Request request, Response response) throws IOException, ServletException {
-                        try (Lease lease = locks.acquire(LockRequest.of(CONTAINER))) {
+                        try (Lease _ = locks.acquire(LockRequest.of(CONTAINER))) {
                             getNext().invoke(request, response);
                         }
                     }

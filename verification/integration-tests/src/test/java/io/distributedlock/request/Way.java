@@ -47,7 +47,7 @@ enum Way {
                 }
             }
             return true;
-        } catch (LockNotAcquiredException e) {
+        } catch (LockNotAcquiredException _) {
             return false;
         }
     }

@@ -28,7 +28,7 @@ final class Progress {
                 Thread.sleep(INTERVAL.toMillis());
                 System.out.println(line(root, startMillis));
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -39,7 +39,7 @@ final class Progress {
         try {
             return time + ". Finished test classes: "
                     + SurefireReports.files(root, startMillis).size();
-        } catch (IOException | UncheckedIOException deletedConcurrently) {
+        } catch (IOException | UncheckedIOException _) { // deleted concurrently
             return time;
         }
     }

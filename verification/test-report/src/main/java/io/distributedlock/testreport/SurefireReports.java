@@ -117,7 +117,7 @@ final class SurefireReports {
     private static Optional<String> rootCause(String stackTrace) {
         return CAUSE.matcher(stackTrace)
                 .results()
-                .reduce((earlier, later) -> later)
+                .reduce((_, later) -> later)
                 .map(cause -> Journal.oneLine(cause.group(1)));
     }
 

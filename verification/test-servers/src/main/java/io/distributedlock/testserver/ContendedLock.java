@@ -54,10 +54,10 @@ public final class ContendedLock implements AutoCloseable {
 
     private void contend(LockEngine engine, AtomicLong count) {
         while (!closed) {
-            try (Lease lease = engine.acquire(LOCK)) {
+            try (Lease _ = engine.acquire(LOCK)) {
                 count.incrementAndGet();
                 LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
-            } catch (LockException e) {
+            } catch (LockException _) {
                 LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
             }
         }

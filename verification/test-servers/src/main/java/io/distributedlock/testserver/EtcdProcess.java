@@ -85,7 +85,7 @@ final class EtcdProcess extends ServerProcess {
             health.setConnectTimeout(1_000);
             health.setReadTimeout(5_000);
             return health.getResponseCode() == HttpURLConnection.HTTP_OK;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

@@ -107,7 +107,7 @@ final class MongoDbProcess extends ServerProcess {
     boolean isReady() {
         try (Socket connection = new Socket(InetAddress.getLoopbackAddress(), port)) {
             return connection.isConnected();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

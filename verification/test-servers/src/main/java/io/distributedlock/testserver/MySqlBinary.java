@@ -32,7 +32,7 @@ record MySqlBinary(Path server) implements DatabaseBinary {
     private boolean isMySql() {
         try {
             return Files.isExecutable(server) && !version().contains("MariaDB");
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

@@ -43,7 +43,7 @@ record RedisBinary(Path file, String from) {
             // Without the temporary path, so that the summary lists equal reasons once.
             reasons.add("the embedded Redis is too old, or does not run here: "
                     + version.replace(file.getPath(), "redis-server"));
-        } catch (NoClassDefFoundError e) {
+        } catch (NoClassDefFoundError _) {
             reasons.add("embedded-redis is not on the class path");
         } catch (IOException | RuntimeException e) {
             reasons.add("embedded-redis has no binary for this system: " + e);

@@ -190,7 +190,9 @@ public final class RedisSentinelExtension extends RedisGroup {
                 "--repl-diskless-sync-delay 0"));
         if (!servers.isEmpty()) {
             options.addAll(List.of(
-                    "--replicaof", "127.0.0.1", Integer.toString(servers.getFirst().port())));
+                    "--replicaof",
+                    "127.0.0.1",
+                    Integer.toString(servers.getFirst().port())));
         }
         return options;
     }

@@ -76,7 +76,7 @@ final class RedisServerProcess extends ServerProcess {
     boolean isReady() {
         try {
             return run("PING").equals("+PONG");
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

@@ -41,7 +41,7 @@ record ServerDirectory(Path path) {
                         path,
                         path.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(user));
                 return List.of("setpriv", "--reuid=" + user, "--regid=65534", "--clear-groups");
-            } catch (IOException e) {
+            } catch (IOException _) {
                 // There is no such user. Try the next one.
             }
         }

@@ -81,7 +81,7 @@ public final class ServerPorts {
             probe.setReuseAddress(true);
             probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
             return true;
-        } catch (BindException inUse) {
+        } catch (BindException _) { // in use
             return false;
         }
     }
@@ -89,7 +89,7 @@ public final class ServerPorts {
     private static boolean tryReserve(int port) throws IOException {
         try {
             return reservations.add(new DatagramSocket(port, InetAddress.getLoopbackAddress()));
-        } catch (BindException reserved) {
+        } catch (BindException _) { // reserved
             return false;
         }
     }

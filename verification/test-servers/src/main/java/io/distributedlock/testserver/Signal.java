@@ -91,7 +91,7 @@ public enum Signal {
                 }
             }
             return true;
-        } catch (IOException | UncheckedIOException threadEnded) {
+        } catch (IOException | UncheckedIOException _) { // thread ended
             return false;
         }
     }

@@ -171,7 +171,7 @@ public final class TcpProxy implements AutoCloseable {
                 run(() -> forwardRequests(client, server));
                 run(() -> readReplies(server, client, replies));
                 run(() -> writeReplies(client, replies, opened));
-            } catch (IOException e) {
+            } catch (IOException _) {
                 client.close();
             }
         }
@@ -249,7 +249,7 @@ public final class TcpProxy implements AutoCloseable {
     private static void closeQuietly(Socket socket) {
         try {
             socket.close();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The socket is closed either way.
         }
     }
@@ -259,9 +259,9 @@ public final class TcpProxy implements AutoCloseable {
                 () -> {
                     try {
                         work.run();
-                    } catch (IOException e) {
+                    } catch (IOException _) {
                         // Broken connections are expected here.
-                    } catch (InterruptedException e) {
+                    } catch (InterruptedException _) {
                         Thread.currentThread().interrupt();
                     }
                 },

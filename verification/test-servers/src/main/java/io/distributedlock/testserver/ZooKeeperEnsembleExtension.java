@@ -110,7 +110,7 @@ public final class ZooKeeperEnsembleExtension extends ServerExtension {
     public void open() throws Exception {
         try {
             cluster = new ZooKeeperCluster(views());
-        } catch (NoClassDefFoundError e) {
+        } catch (NoClassDefFoundError _) {
             throw Unavailable.because("ZooKeeper ensemble", List.of("curator-test is not on the class path"));
         }
         running().start();

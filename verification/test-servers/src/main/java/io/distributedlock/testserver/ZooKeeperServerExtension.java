@@ -137,7 +137,7 @@ public final class ZooKeeperServerExtension extends ServerExtension {
             connectString = started.connectString();
             flavour = "ZooKeeper in this JVM at " + connectString;
             return true;
-        } catch (NoClassDefFoundError e) {
+        } catch (NoClassDefFoundError _) {
             reasons.add("curator-test is not on the class path");
             return false;
         }

@@ -45,7 +45,7 @@ class ChildJvmTests {
             child.awaitLine(line -> line.startsWith("hello"), TIMEOUT);
             child.send(Signal.STOP);
             child.say("one");
-            assertThatThrownBy(() -> child.awaitLine(line -> true, Duration.ofMillis(500)))
+            assertThatThrownBy(() -> child.awaitLine(_ -> true, Duration.ofMillis(500)))
                     .isInstanceOf(AssertionError.class)
                     .hasMessageContaining("hello world");
             child.send(Signal.CONT);

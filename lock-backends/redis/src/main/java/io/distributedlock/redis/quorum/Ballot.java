@@ -63,7 +63,7 @@ final class Ballot {
             result.complete(votes);
         } else if (reply != null && replied == majority) {
             Alarms.Alarm end = alarms.set(splitVoteTimeout.toNanos(), () -> result.complete(votes()));
-            result.whenComplete((known, unknown) -> end.cancel());
+            result.whenComplete((_, _) -> end.cancel());
         }
     }
 

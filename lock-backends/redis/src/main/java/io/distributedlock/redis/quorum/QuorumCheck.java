@@ -43,7 +43,7 @@ final class QuorumCheck {
 
     CompletableFuture<BackendStatus> run() {
         return LockTrial.run(backend, LockTrial.claim(name, "health check"))
-                .thenCompose(trial -> reports())
+                .thenCompose(_ -> reports())
                 .thenApply(this::status);
     }
 
@@ -51,7 +51,7 @@ final class QuorumCheck {
         List<CompletableFuture<Report>> reports =
                 nodes.all().stream().map(QuorumCheck::report).toList();
         return CompletableFuture.allOf(reports.toArray(CompletableFuture[]::new))
-                .thenApply(done -> reports.stream().map(CompletableFuture::join).toList());
+                .thenApply(_ -> reports.stream().map(CompletableFuture::join).toList());
     }
 
     private static CompletableFuture<Report> report(QuorumNode node) {

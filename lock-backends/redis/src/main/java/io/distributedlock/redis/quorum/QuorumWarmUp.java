@@ -33,10 +33,10 @@ final class QuorumWarmUp {
         if (!done.isDone() && started.compareAndSet(false, true)) {
             List<CompletableFuture<String>> replies = nodes.ask(LockTrial.SHARED_NAME, "inspect");
             nodes.count(replies)
-                    .<Void>thenApply(votes -> null)
-                    .exceptionallyCompose(noQuorum -> CompletableFuture.allOf(replies.toArray(CompletableFuture[]::new))
-                            .exceptionallyCompose(someFailed -> awaitVotes()))
-                    .whenComplete((ready, failure) -> end());
+                    .<Void>thenApply(_ -> null)
+                    .exceptionallyCompose(_ -> CompletableFuture.allOf(replies.toArray(CompletableFuture[]::new))
+                            .exceptionallyCompose(_ -> awaitVotes()))
+                    .whenComplete((_, _) -> end());
         }
         return done.copy();
     }
@@ -59,8 +59,8 @@ final class QuorumWarmUp {
         CompletableFuture<Void> observed = new CompletableFuture<>();
         alarms.set(longest.toNanos(), () -> observed.complete(null));
         // The next request records at each node that it was observed.
-        return observed.thenCompose(time -> nodes.vote(LockTrial.SHARED_NAME, "inspect"))
-                .thenApply(votes -> null);
+        return observed.thenCompose(_ -> nodes.vote(LockTrial.SHARED_NAME, "inspect"))
+                .thenApply(_ -> null);
     }
 
     void end() {

@@ -63,7 +63,7 @@ final class RunningTime {
     private void storeRunId(RedisCommands<String, String> redis, String id) {
         try {
             redis.set(key, id);
-        } catch (RedisCommandExecutionException refused) {
+        } catch (RedisCommandExecutionException _) { // refused
             return;
         }
     }

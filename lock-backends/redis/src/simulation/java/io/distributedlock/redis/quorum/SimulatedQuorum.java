@@ -60,6 +60,6 @@ public final class SimulatedQuorum {
         if (slowPolls) {
             builder.maxPollMillis(SLOW_POLL_MILLIS);
         }
-        return builder.build(timer, environment, timing -> connector);
+        return builder.build(timer, environment, _ -> connector);
     }
 }

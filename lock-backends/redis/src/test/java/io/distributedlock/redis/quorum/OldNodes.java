@@ -29,7 +29,7 @@ final class OldNodes implements BeforeAllCallback {
     public void beforeAll(ExtensionContext context) {
         uris = context.getRoot()
                 .getStore(ExtensionContext.Namespace.GLOBAL)
-                .computeIfAbsent(OldNodes.class, key -> start(context), Running.class)
+                .computeIfAbsent(OldNodes.class, _ -> start(context), Running.class)
                 .nodes()
                 .uris();
     }

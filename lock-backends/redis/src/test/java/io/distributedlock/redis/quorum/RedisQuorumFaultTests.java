@@ -246,10 +246,10 @@ class RedisQuorumFaultTests extends ClosingTests {
             if (to - from > 0) { // otherwise this machine was busy for longer than the lease
                 history.record(new HistoryChecker.Hold(name, grant.token(), from, to));
             }
-        } catch (RuntimeException e) {
+        } catch (RuntimeException _) {
             failures.incrementAndGet();
         } finally {
-            backend.release(claim, Duration.ZERO).exceptionally(failed -> false).join();
+            backend.release(claim, Duration.ZERO).exceptionally(_ -> false).join();
         }
     }
 

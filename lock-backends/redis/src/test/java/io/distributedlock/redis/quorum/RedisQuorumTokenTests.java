@@ -94,16 +94,14 @@ class RedisQuorumTokenTests extends ClosingTests {
             LockClaim claim = claim(name, LONGEST_LEASE, LONG);
             long token = instance.acquire(claim)
                     .thenApply(grant -> grant.orElseThrow().token())
-                    .exceptionally(noMajority -> 0L)
+                    .exceptionally(_ -> 0L)
                     .join();
             if (token > 0) {
                 assertThat(token).as("token of %s", name).isGreaterThan(last);
                 last = token;
                 grants.incrementAndGet();
             }
-            instance.release(claim, Duration.ZERO)
-                    .exceptionally(noMajority -> false)
-                    .join();
+            instance.release(claim, Duration.ZERO).exceptionally(_ -> false).join();
         }
     }
 }

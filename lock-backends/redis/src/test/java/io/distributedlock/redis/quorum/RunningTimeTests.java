@@ -100,7 +100,7 @@ class RunningTimeTests extends ClosingTests {
 
     private static boolean votes(RedisQuorumLockBackend instance) {
         return instance.acquire(claim("a", Duration.ofSeconds(1), Duration.ZERO))
-                .handle((grant, failure) -> failure == null)
+                .handle((_, failure) -> failure == null)
                 .join();
     }
 

@@ -59,7 +59,7 @@ public final class Node implements Environment, InstantSource {
     void await(CompletableFuture<?> future, Duration timeout) {
         world.turns.block(resume -> {
             ScheduledFuture<?> alarm = after(timeout, resume);
-            future.whenComplete((value, failure) -> {
+            future.whenComplete((_, _) -> {
                 alarm.cancel(false);
                 after(Duration.ZERO, resume);
             });
@@ -69,7 +69,7 @@ public final class Node implements Environment, InstantSource {
     @Override
     public void beforeBlockingOn(CompletableFuture<?> future) {
         if (!future.isDone()) {
-            world.turns.block(resume -> future.whenComplete((value, failure) -> after(Duration.ZERO, resume)));
+            world.turns.block(resume -> future.whenComplete((_, _) -> after(Duration.ZERO, resume)));
         }
     }
 

@@ -94,7 +94,7 @@ final class Simulation {
         if (!hasFaults()) {
             return new Work(world.millis(1, 300), false, false);
         }
-        return work.computeIfAbsent(due, key -> {
+        return work.computeIfAbsent(due, _ -> {
             long longest = world.oneIn(12) ? scenario.period().toMillis() : world.oneOf(10, 500, 3000);
             return new Work(world.millis(1, longest), world.oneIn(10), world.oneIn(30));
         });

@@ -35,7 +35,7 @@ final class Turns {
         threads.execute(() -> {
             try {
                 task.run();
-            } catch (Ended expected) {
+            } catch (Ended _) {
                 // The simulation is over.
             } finally {
                 eventLoop.release();

@@ -50,7 +50,7 @@ final class CuttableDatabase extends DriverManagerDataSource implements Network 
     private static boolean isClosed(Connection connection) {
         try {
             return connection.isClosed();
-        } catch (SQLException e) {
+        } catch (SQLException _) {
             return true;
         }
     }
@@ -58,7 +58,7 @@ final class CuttableDatabase extends DriverManagerDataSource implements Network 
     private static void closeQuietly(Connection connection) {
         try {
             connection.close();
-        } catch (SQLException e) {
+        } catch (SQLException _) {
             // The connection is discarded anyway.
         }
     }

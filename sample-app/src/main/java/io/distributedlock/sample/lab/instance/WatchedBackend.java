@@ -37,6 +37,6 @@ final class WatchedBackend extends ForwardingLockBackend {
     }
 
     private <T> CompletableFuture<T> watched(CompletableFuture<T> reply) {
-        return reply.whenComplete((value, failure) -> replied.accept(failure == null));
+        return reply.whenComplete((_, failure) -> replied.accept(failure == null));
     }
 }

@@ -54,7 +54,7 @@ final class Worker implements Runnable {
                     workUnderLock();
                 }
             }
-        } catch (InterruptedException | LockInterruptedException e) {
+        } catch (InterruptedException | LockInterruptedException _) {
             // The worker was told to stop.
         }
     }
@@ -107,7 +107,7 @@ final class Worker implements Runnable {
         long start = System.nanoTime();
         try {
             lease.lost().toCompletableFuture().get(millis, TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
+        } catch (TimeoutException _) {
             // The lock was not lost.
         } catch (ExecutionException e) {
             throw new IllegalStateException("A lost lease has a reason", e);

@@ -16,7 +16,7 @@ final class CuratorLocks implements LockClient {
 
     CuratorLocks(String address) {
         client = connect(address);
-        client.getConnectionStateListenable().addListener((same, state) -> {
+        client.getConnectionStateListenable().addListener((_, state) -> {
             suspended = state == ConnectionState.SUSPENDED;
             if (state == ConnectionState.LOST) {
                 lostSessions.incrementAndGet();

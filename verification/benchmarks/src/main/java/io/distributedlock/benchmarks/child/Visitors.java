@@ -131,7 +131,7 @@ final class Visitors {
                 long token;
                 try {
                     token = mutex.acquire();
-                } catch (Exception e) {
+                } catch (Exception _) {
                     // The lock is held, or the store is unreachable.
                     Thread.sleep(RETRY_MILLIS);
                     continue;

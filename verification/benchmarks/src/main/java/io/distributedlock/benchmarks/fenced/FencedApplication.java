@@ -58,7 +58,7 @@ public final class FencedApplication implements AutoCloseable {
 
     @Override
     public void close() throws Exception {
-        try (AutoCloseable server = database.server();
+        try (AutoCloseable _ = database.server();
                 context) {}
     }
 

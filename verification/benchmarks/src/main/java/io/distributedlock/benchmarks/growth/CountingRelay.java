@@ -54,7 +54,7 @@ final class CountingRelay {
                 bytes.add(read);
                 out.write(buffer, 0, read);
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // One side has closed its connection, which closes the other.
         }
     }

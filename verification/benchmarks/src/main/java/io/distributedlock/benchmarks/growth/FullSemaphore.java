@@ -43,7 +43,7 @@ final class FullSemaphore implements Measurement {
     public Line measure(int size) throws Exception {
         List<LockEngine> engines = instances.first(INSTANCES);
         LockRequest request = LockRequest.of("export:" + size).permits(PERMITS).waitTime(WAIT);
-        List<Lease> holders = hold(engines, PERMITS, number -> request);
+        List<Lease> holders = hold(engines, PERMITS, _ -> request);
         List<Lease> unrelated = hold(engines, UNRELATED, number -> LockRequest.of("other:" + size + ":" + number));
         long requestsBefore = counters.requests();
         long bytesBefore = relay.bytes();
@@ -86,8 +86,8 @@ final class FullSemaphore implements Measurement {
             LockSupport.parkNanos(start + ARRIVAL.toNanos() * i / size - System.nanoTime());
             var _ = engines.get(i % engines.size())
                     .acquireAsync(request)
-                    .thenAccept(lease -> outcomes.add(GRANTED))
-                    .whenComplete((nothing, failure) -> {
+                    .thenAccept(_ -> outcomes.add(GRANTED))
+                    .whenComplete((_, failure) -> {
                         if (failure != null) {
                             outcomes.add(failure);
                         }
@@ -95,7 +95,7 @@ final class FullSemaphore implements Measurement {
                     });
         }
         // The caller reports calls that have not ended by then.
-        boolean unusedInTime = ended.await(WAIT.plus(OVERDUE).toSeconds(), TimeUnit.SECONDS);
+        boolean _ = ended.await(WAIT.plus(OVERDUE).toSeconds(), TimeUnit.SECONDS);
         return outcomes;
     }
 

@@ -40,11 +40,11 @@ final class Instances {
             case REDIS -> {
                 RedisURI uri = RedisURI.create("redis://" + address);
                 RedisClient client = RedisClient.create(uri);
-                yield number -> RedisLockBackend.builder(() -> client, uri)
+                yield _ -> RedisLockBackend.builder(() -> client, uri)
                         .namespace(NAMESPACE)
                         .build();
             }
-            case ZOOKEEPER -> number -> new ZooKeeperLockBackend(ZooKeeperSettings.of(address, NAMESPACE));
+            case ZOOKEEPER -> _ -> new ZooKeeperLockBackend(ZooKeeperSettings.of(address, NAMESPACE));
             case ETCD -> {
                 List<Client> clients = Stream.generate(() ->
                                 Client.builder().endpoints("http://" + address).build())
@@ -53,12 +53,12 @@ final class Instances {
                 yield number ->
                         new EtcdLockBackend(clients.get(number % ETCD_CLIENTS), "/locks", NAMESPACE, LEASE_TIME);
             }
-            case POSTGRESQL -> number -> new JdbcLockBackend(Postgres.unpooled(address), NAMESPACE, "distributed_lock");
+            case POSTGRESQL -> _ -> new JdbcLockBackend(Postgres.unpooled(address), NAMESPACE, "distributed_lock");
             case MARIADB, MYSQL -> throw new IllegalArgumentException("Growth is not measured on " + store);
             case MONGODB -> {
                 MongoClient client = MongoClients.create(
                         "mongodb://" + address + "/?directConnection=true&w=majority&maxPoolSize=0");
-                yield number -> new MongoLockBackend(client, NAMESPACE, "bench", "distributed_lock");
+                yield _ -> new MongoLockBackend(client, NAMESPACE, "bench", "distributed_lock");
             }
         };
     }

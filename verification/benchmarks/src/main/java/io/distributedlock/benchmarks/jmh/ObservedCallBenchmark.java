@@ -59,7 +59,7 @@ public class ObservedCallBenchmark {
     /** With a meter registry and a tracer, in a sampled trace: records two spans. */
     @Benchmark
     public long withMetersAndSpans() {
-        try (Tracer.SpanInScope scope = tracer.withSpan(request)) {
+        try (Tracer.SpanInScope _ = tracer.withSpan(request)) {
             return tracedCounter.increment(42);
         }
     }
@@ -89,7 +89,7 @@ public class ObservedCallBenchmark {
             SdkTracerProvider spans = SdkTracerProvider.builder()
                     .addSpanProcessor(SimpleSpanProcessor.create(SpanExporter.composite()))
                     .build();
-            return new OtelTracer(spans.get("benchmark"), new OtelCurrentTraceContext(), event -> {});
+            return new OtelTracer(spans.get("benchmark"), new OtelCurrentTraceContext(), _ -> {});
         }
 
         @Bean

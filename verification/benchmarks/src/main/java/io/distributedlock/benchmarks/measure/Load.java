@@ -46,7 +46,7 @@ public final class Load {
                             ready.countDown();
                             go.await();
                             grants[number] = repeat(step, end[0], failures);
-                        } catch (InterruptedException e) {
+                        } catch (InterruptedException _) {
                             failures.add("interrupted");
                         } finally {
                             done.countDown();
@@ -61,7 +61,7 @@ public final class Load {
             if (!done.await((long) seconds + STRAGGLER_SECONDS, TimeUnit.SECONDS)) {
                 failures.add("%d threads did not finish".formatted(done.getCount()));
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             failures.add("interrupted");
         }

@@ -42,7 +42,7 @@ record AgainstRedisson(String name, String calls, Workload workload) implements 
                 (client, prefix, seconds) -> Load.run(
                         Threads.platform(),
                         threads,
-                        number -> () -> acquireAndRelease(client.mutex(prefix + ":" + next.incrementAndGet())),
+                        _ -> () -> acquireAndRelease(client.mutex(prefix + ":" + next.incrementAndGet())),
                         seconds));
     }
 
@@ -63,7 +63,7 @@ record AgainstRedisson(String name, String calls, Workload workload) implements 
                 (client, prefix, seconds) -> Load.run(
                         Threads.platform(),
                         THREADS,
-                        number -> {
+                        _ -> {
                             Mutex reader = client.reader(prefix);
                             return () -> acquireAndRelease(reader);
                         },

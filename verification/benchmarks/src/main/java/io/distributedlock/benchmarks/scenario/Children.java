@@ -93,7 +93,7 @@ final class Children implements AutoCloseable {
 
     /** Returns a lock's guard file. All turns share it, so tokens must keep increasing across turns. */
     Path guardOf(String lock) {
-        return guards.computeIfAbsent(lock, name -> newFile());
+        return guards.computeIfAbsent(lock, _ -> newFile());
     }
 
     /** Returns an unused path. The file is deleted on close. */

@@ -98,7 +98,7 @@ final class Drain {
                 guard.left(number);
                 mutex.release();
                 granted.incrementAndGet();
-            } catch (Exception e) {
+            } catch (Exception _) {
                 // Not counted as granted; the shortfall is reported.
                 return;
             } finally {
@@ -110,7 +110,7 @@ final class Drain {
         private void awaitMeasured() {
             try {
                 measured.await();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         }

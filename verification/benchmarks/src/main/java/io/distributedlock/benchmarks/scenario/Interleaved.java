@@ -22,7 +22,7 @@ final class Interleaved {
      */
     static double[] medians(List<LongConsumer> calls, double seconds) {
         List<DoubleStream.Builder> micros =
-                calls.stream().map(call -> DoubleStream.builder()).toList();
+                calls.stream().map(_ -> DoubleStream.builder()).toList();
         long end = System.nanoTime() + (long) (seconds * 1e9);
         long turn = 0;
         do {

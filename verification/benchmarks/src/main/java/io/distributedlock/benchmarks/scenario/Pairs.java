@@ -104,7 +104,7 @@ record Pairs(String name, Store store) implements Scenario {
             Map<Metric, Double> before = totals(counts);
             Slice slice = alone.onOneName(client, "alone");
             totals(counts)
-                    .forEach((metric, total) -> costs.computeIfAbsent(metric, first -> new ArrayList<>())
+                    .forEach((metric, total) -> costs.computeIfAbsent(metric, _ -> new ArrayList<>())
                             .add((total - before.getOrDefault(metric, 0.0)) / slice.totalGrants()));
             slices.add(slice);
         }

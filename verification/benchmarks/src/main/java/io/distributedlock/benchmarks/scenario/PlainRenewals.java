@@ -81,7 +81,7 @@ record PlainRenewals(String name) implements Scenario {
                         .forEach(call -> held.add(call.join()));
             }
             return held.size() >= total;
-        } catch (CompletionException e) {
+        } catch (CompletionException _) {
             return false;
         }
     }

@@ -93,9 +93,9 @@ final class NetworkMain {
         Thread thread = new Thread(() -> {
             try {
                 step.run();
-            } catch (IOException e) {
+            } catch (IOException _) {
                 // One side has closed its connection, which closes the other.
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         });

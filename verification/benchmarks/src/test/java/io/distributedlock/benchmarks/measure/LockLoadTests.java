@@ -20,7 +20,7 @@ class LockLoadTests {
     void aCorrectLockHasNoViolations() {
         ReentrantLock lock = new ReentrantLock(true);
         AtomicLong tokens = new AtomicLong();
-        Slice slice = fourThreads.onOneName(client(name -> new Counting(lock, tokens)), "any");
+        Slice slice = fourThreads.onOneName(client(_ -> new Counting(lock, tokens)), "any");
 
         assertThat(slice.violations()).isZero();
         assertThat(slice.remark()).isEmpty();
@@ -30,7 +30,7 @@ class LockLoadTests {
 
     @Test
     void aLockThatDoesNotLockIsCaught() {
-        Slice slice = fourThreads.onOneName(client(name -> new Open()), "any");
+        Slice slice = fourThreads.onOneName(client(_ -> new Open()), "any");
 
         assertThat(slice.violations()).isPositive();
         assertThat(slice.remark()).startsWith("worker");
@@ -39,7 +39,7 @@ class LockLoadTests {
     @Test
     void tokensThatRestartInTheNextTurnAreCaught() {
         LockLoad oneThread = new LockLoad(Threads.platform(), 1, 2, 1_000_000);
-        LockClient forgetful = client(name -> new Counting(new ReentrantLock(), new AtomicLong()));
+        LockClient forgetful = client(_ -> new Counting(new ReentrantLock(), new AtomicLong()));
 
         assertThat(oneThread.onOneName(forgetful, "one").violations()).isZero();
         assertThat(oneThread.onOwnNames(forgetful, "own", 1).violations()).isZero();
@@ -51,7 +51,7 @@ class LockLoadTests {
 
     @Test
     void namesOfOneThreadAreNotConfusedWithThoseOfAnother() {
-        Slice slice = fourThreads.onOwnNames(client(name -> new Open()), "own", 2);
+        Slice slice = fourThreads.onOwnNames(client(_ -> new Open()), "own", 2);
 
         assertThat(slice.violations()).isZero();
     }
@@ -59,7 +59,7 @@ class LockLoadTests {
     @Test
     void aLockThatFailsIsNotCountedAsGranted() {
         Slice slice = fourThreads.onOneName(
-                client(name -> new Mutex() {
+                client(_ -> new Mutex() {
                     @Override
                     public long acquire() {
                         throw new IllegalStateException("no lock today");

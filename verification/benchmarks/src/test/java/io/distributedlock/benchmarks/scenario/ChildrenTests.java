@@ -15,7 +15,7 @@ class ChildrenTests {
         try (Servers servers = new Servers(Duration.ZERO);
                 Contenders contenders = new Contenders();
                 Children children = new Children(
-                        new Bench(Options.from(new Properties()), servers, contenders, line -> {}), 0, List.of())) {
+                        new Bench(Options.from(new Properties()), servers, contenders, _ -> {}), 0, List.of())) {
             assertThat(children.guardOf("one"))
                     .isEqualTo(children.guardOf("one"))
                     .isNotEqualTo(children.guardOf("another"));

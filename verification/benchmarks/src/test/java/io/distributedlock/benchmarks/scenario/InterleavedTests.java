@@ -38,7 +38,7 @@ class InterleavedTests {
                 busy(3);
             }
         };
-        double[] micros = Interleaved.medians(List.of(sometimes, turn -> busy(1)), 3);
+        double[] micros = Interleaved.medians(List.of(sometimes, _ -> busy(1)), 3);
 
         assertThat(micros[0]).isLessThan(micros[1]);
         assertThat(micros[1]).isGreaterThanOrEqualTo(1000);

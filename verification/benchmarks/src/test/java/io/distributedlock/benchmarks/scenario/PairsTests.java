@@ -23,7 +23,7 @@ class PairsTests {
     void reportsTheViolationsOfItsLoad() {
         Options options = new Options(List.of(), List.of(), 1, 2, Duration.ZERO, Path.of("unused"));
         LockClient client = new RepeatsItsToken();
-        Adapter adapter = new Adapter("broken", Store.REDIS, Set.of(Adapter.Trait.TOKENS), address -> client);
+        Adapter adapter = new Adapter("broken", Store.REDIS, Set.of(Adapter.Trait.TOKENS), _ -> client);
 
         Row row = Pairs.withCosts(() -> 0, options, adapter, client, new EnumMap<>(Metric.class));
 

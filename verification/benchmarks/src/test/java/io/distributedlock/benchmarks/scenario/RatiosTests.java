@@ -19,7 +19,7 @@ class RatiosTests {
     void everySliceIsComparedWithTheBaselineOfItsOwnRound() throws Exception {
         // The machine is half as fast in the last round, which affects both.
         Rounds rounds =
-                Rounds.run(1, 3, List.of(turn("baseline", 9, 100, 100, 50), turn("lock", 1, 90, 80, 45)), line -> {});
+                Rounds.run(1, 3, List.of(turn("baseline", 9, 100, 100, 50), turn("lock", 1, 90, 80, 45)), _ -> {});
 
         Row lock = Ratios.toBaseline(rounds, "baseline").rows(false).get(1);
 
@@ -28,7 +28,7 @@ class RatiosTests {
 
     @Test
     void theOrderRotatesEachRound() throws Exception {
-        Rounds.run(1, 2, List.of(turn("a", 1, 1, 1), turn("b", 1, 1, 1), turn("c", 1, 1, 1)), line -> {});
+        Rounds.run(1, 2, List.of(turn("a", 1, 1, 1), turn("b", 1, 1, 1), turn("c", 1, 1, 1)), _ -> {});
 
         assertThat(order).containsExactly("a", "b", "c", "b", "c", "a", "c", "a", "b");
     }
@@ -39,7 +39,7 @@ class RatiosTests {
                         new Slice(1, List.of(1L), 3, "worker 1 held the lock concurrently with worker 2"),
                         new Slice(1, List.of(1L), 0, ""))
                 .iterator();
-        Rounds rounds = Rounds.run(1, 1, List.of(new Turn("lock", slices::next)), line -> {});
+        Rounds rounds = Rounds.run(1, 1, List.of(new Turn("lock", slices::next)), _ -> {});
 
         Row lock = Ratios.toBaseline(rounds, "lock").rows(false).get(0);
 

@@ -58,7 +58,7 @@ class EnhancedEntityTests {
 
     @Test
     void loadedAttributesAreFreshAndLazyOnesStayLazy() {
-        transaction.executeWithoutResult(status -> {
+        transaction.executeWithoutResult(_ -> {
             Book book = entities.find(Book.class, 1L);
             assertThat(book.getSummary()).isEqualTo("s");
             assertThat(book.getTags()).isEmpty();
@@ -80,7 +80,7 @@ class EnhancedEntityTests {
 
     @Test
     void refreshedEntityIsNotWritten() {
-        transaction.executeWithoutResult(status -> {
+        transaction.executeWithoutResult(_ -> {
             assertThat(entities.find(Book.class, 1L).getTags()).isEmpty();
             other.batchUpdate("update book set sold = 1", "insert into book_tags (book_id, tags) values (1, 'a')");
             locks.withLock(LockRequest.of("something else"), () -> other.update("update book set sold = 2"));
@@ -90,7 +90,7 @@ class EnhancedEntityTests {
 
     @Test
     void pendingChangesStay() {
-        transaction.executeWithoutResult(status -> {
+        transaction.executeWithoutResult(_ -> {
             Book book = entities.find(Book.class, 1L);
             book.setText("mine");
             book.getSequel().setText("mine");

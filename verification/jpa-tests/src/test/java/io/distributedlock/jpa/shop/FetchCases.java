@@ -121,7 +121,9 @@ abstract class FetchCases extends ShopFixture {
 
     @Test
     void selectedReferenceOfTheElements() {
-        other("insert into route (id) values (1)", "insert into trip (id, route_id, item_id) values (1, 1, 1), (2, 1, null)");
+        other(
+                "insert into route (id) values (1)",
+                "insert into trip (id, route_id, item_id) values (1, 1, 1), (2, 1, null)");
         Route route = (Route) entities.createQuery("select r, t.item from Route r join fetch r.trips t", Object[].class)
                 .getSingleResult()[0];
         assertThat(route.trips).hasSize(1);

@@ -1,20 +1,15 @@
 package io.distributedlock.jpa.shop;
 
-import java.lang.classfile.MethodModel;
-import java.lang.classfile.ClassTransform;
-import java.lang.classfile.ClassFile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.distributedlock.autoconfigure.InMemoryLockAutoConfiguration;
 import io.distributedlock.autoconfigure.LockAutoConfiguration;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.MethodModel;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.asm.ClassReader;
-import org.springframework.asm.ClassVisitor;
-import org.springframework.asm.ClassWriter;
-import org.springframework.asm.MethodVisitor;
-import org.springframework.asm.SpringAsmInfo;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -44,8 +39,11 @@ class HibernateLinksTests {
 
         @Override
         protected byte[] transformIfNecessary(String name, byte[] bytes) {
-            return ClassFile.of().transformClass(ClassFile.of().parse(bytes), ClassTransform.dropping(element ->
-                    element instanceof MethodModel method && method.methodName().equalsString(METHOD)));
+            return ClassFile.of()
+                    .transformClass(
+                            ClassFile.of().parse(bytes),
+                            ClassTransform.dropping(element -> element instanceof MethodModel method
+                                    && method.methodName().equalsString(METHOD)));
         }
     }
 

@@ -232,7 +232,7 @@ class OtherSetupTests {
 
         @Bean
         UserDetailsService accounts(EntityManager entities) {
-            return name -> new Account(entities.find(Customer.class, 1L));
+            return _ -> new Account(entities.find(Customer.class, 1L));
         }
     }
 

@@ -62,7 +62,9 @@ abstract class OwnValueCases extends ShopFixture {
 
     @Test
     void anotherHolderUnlinksARestrictedElementThatTheSessionHasUpdated() {
-        other("insert into booklet (id) values (1)", "insert into booklet_coupon (booklet_id, coupons_id) values (1, 1)");
+        other(
+                "insert into booklet (id) values (1)",
+                "insert into booklet_coupon (booklet_id, coupons_id) values (1, 1)");
         Records.Booklet booklet = entities.find(Records.Booklet.class, 1L);
         stock.inTransaction(() -> booklet.coupons.getFirst().total++);
         other("delete from booklet_coupon");

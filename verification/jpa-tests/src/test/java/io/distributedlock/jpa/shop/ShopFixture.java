@@ -80,7 +80,7 @@ abstract class ShopFixture {
 
     final void inTransactionOf(String unit, Runnable work) {
         new TransactionTemplate(shop.context.getBean(unit + "Transactions", PlatformTransactionManager.class))
-                .executeWithoutResult(status -> work.run());
+                .executeWithoutResult(_ -> work.run());
     }
 
     final Item item() {

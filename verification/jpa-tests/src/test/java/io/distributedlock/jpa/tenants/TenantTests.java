@@ -177,7 +177,7 @@ class TenantTests {
         EntityManager entities = context.getBean(EntityManager.class);
         TENANT.set("A");
         try {
-            context.getBean(TransactionTemplate.class).executeWithoutResult(status -> {
+            context.getBean(TransactionTemplate.class).executeWithoutResult(_ -> {
                 entities.unwrap(Session.class).getEnabledFilter("own").setParameter("owner", "ann");
                 Account account = entities.find(Account.class, 1L);
                 Note note = entities.find(Note.class, 1L);

@@ -23,7 +23,7 @@ public final class RefusedSetting {
 
     private static <T> T rewriting(Class<T> type, Object target, UnaryOperator<String> rewrite) {
         return type.cast(Proxy.newProxyInstance(
-                RefusedSetting.class.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                RefusedSetting.class.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {
                     if (arguments != null && arguments[0] instanceof String sql) {
                         arguments[0] = rewrite.apply(sql);
                     }

@@ -149,7 +149,7 @@ public final class StormProcess {
                     workload.attempt(() -> call.accept(workload));
                 }
             });
-            thread.setUncaughtExceptionHandler((ended, error) -> recorder.error(error));
+            thread.setUncaughtExceptionHandler((_, error) -> recorder.error(error));
             threads.add(thread);
             thread.start();
         }

@@ -70,9 +70,9 @@ final class CrossSlotProbe {
     void runAndWait() {
         try {
             run().get(RedisTimeouts.SILENCE.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (ExecutionException | TimeoutException e) {
+        } catch (ExecutionException | TimeoutException _) {
             // Requests are sent singly until the probe has passed.
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -108,7 +108,7 @@ final class CrossSlotProbe {
                 .toArray(CompletableFuture<?>[]::new));
         CompletableFuture<Long> counted =
                 redis.<Long>eval(COUNT, ScriptOutputType.INTEGER, all).toCompletableFuture();
-        return written.thenCompose(done -> counted).whenComplete((found, failure) -> {
+        return written.thenCompose(_ -> counted).whenComplete((found, failure) -> {
             if (failure == null && found == all.length) {
                 state.set(State.ALLOWED);
             } else if (failure == null) {

@@ -55,7 +55,7 @@ final class FixedPasswords {
             return client.getClass() == RedisClient.class && field.trySetAccessible()
                     ? (RedisURI) field.get(client)
                     : null;
-        } catch (ReflectiveOperationException e) {
+        } catch (ReflectiveOperationException _) {
             return null;
         }
     }

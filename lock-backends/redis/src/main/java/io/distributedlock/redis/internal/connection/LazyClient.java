@@ -56,14 +56,14 @@ public final class LazyClient<C extends AbstractRedisClient> implements Supplier
         try {
             client.shutdownAsync(0, RedisTimeouts.SHUTDOWN.toMillis(), TimeUnit.MILLISECONDS)
                     .get(RedisTimeouts.SHUTDOWN_WAIT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
+        } catch (TimeoutException _) {
             log.warn(
                     "The Redis client for locks did not confirm its shutdown within {};"
                             + " closing continues, and some of its daemon threads may remain",
                     Durations.format(RedisTimeouts.SHUTDOWN_WAIT));
         } catch (ExecutionException e) {
             log.warn("The Redis client for locks failed to shut down", e.getCause());
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -51,7 +51,7 @@ final class LettuceSubscription implements Subscription {
                     .toCompletableFuture()
                     .get(RedisTimeouts.REPLY.toMillis(), TimeUnit.MILLISECONDS);
             return subscription;
-        } catch (TimeoutException e) {
+        } catch (TimeoutException _) {
             subscription.abandon();
             throw new RedisCommandTimeoutException(
                     "no reply to SUBSCRIBE within " + Durations.format(RedisTimeouts.REPLY));
@@ -87,10 +87,10 @@ final class LettuceSubscription implements Subscription {
     public void close() {
         try {
             connection.async().unsubscribe(channel).await(RedisTimeouts.CLOSE.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException _) {
             // The connection broke, its client was shut down, or this thread was interrupted (Lettuce keeps the flag).
             // Closing the connection also ends the subscription.
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
             ConnectionProvider.close(connection);

@@ -56,7 +56,8 @@ final class ScriptBatch extends CommandArgs<String, String> implements EvalComma
     private boolean fits(ScriptRequest<?> request) {
         return !request.isAcquire()
                 || acquires.isEmpty()
-                || request.acquireArguments().canShareBatchWith(acquires.getFirst().acquireArguments());
+                || request.acquireArguments()
+                        .canShareBatchWith(acquires.getFirst().acquireArguments());
     }
 
     void sendOn(RedisAsyncCommands<String, String> redis) {

@@ -67,7 +67,7 @@ final class Sentinel {
         asked = open.thenCompose(connected ->
                 view(connected.async()).orTimeout(RedisTimeouts.ONE_OF_SEVERAL.toMillis(), TimeUnit.MILLISECONDS));
         return asked.<@Nullable View>thenApply(view -> view)
-                .exceptionally(failure -> null)
+                .exceptionally(_ -> null)
                 .completeOnTimeout(null, RedisTimeouts.ONE_OF_SEVERAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 

@@ -54,6 +54,6 @@ public final class Timing {
     public void onTimeout(CompletableFuture<?> future, Duration timeout, Runnable action) {
         Duration capped = timeout.compareTo(LONGEST_TIMEOUT) < 0 ? timeout : LONGEST_TIMEOUT;
         Alarms.Alarm alarm = alarms.set(capped.toNanos(), action);
-        future.whenComplete((result, failure) -> alarm.cancel());
+        future.whenComplete((_, _) -> alarm.cancel());
     }
 }

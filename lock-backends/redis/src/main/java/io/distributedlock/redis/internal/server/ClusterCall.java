@@ -1,6 +1,5 @@
 package io.distributedlock.redis.internal.server;
 
-import java.util.concurrent.Future;
 import static java.util.function.Function.identity;
 
 import io.distributedlock.internal.store.Causes;
@@ -9,6 +8,7 @@ import io.distributedlock.redis.internal.connection.Script;
 import io.lettuce.core.RedisURI;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -53,9 +53,7 @@ final class ClusterCall<T> {
 
     CompletableFuture<T> run() {
         RedisURI server = topology.serverOf(slot);
-        return server == null
-                ? topology.known().thenCompose(known -> send(topology.requireServerOf(slot)))
-                : send(server);
+        return server == null ? topology.known().thenCompose(_ -> send(topology.requireServerOf(slot))) : send(server);
     }
 
     private CompletableFuture<T> send(RedisURI server) {

@@ -1,6 +1,5 @@
 package io.distributedlock.redis.internal.server;
 
-import java.util.concurrent.Future;
 import io.distributedlock.LockMode;
 import io.distributedlock.internal.Durations;
 import io.distributedlock.redis.internal.connection.RedisTimeouts;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,7 +105,7 @@ final class ReplicaAcks implements AutoCloseable {
         CompletionStage<String> marked =
                 redis.eval(MARK, ScriptOutputType.STATUS, new String[] {marker}, Long.toString(MARKER_MILLIS));
         CompletionStage<Long> replicas = redis.waitForReplication(required, RedisTimeouts.ONE_OF_SEVERAL.toMillis());
-        return marked.thenCombine(replicas, (ok, count) -> new Findings(held, count));
+        return marked.thenCombine(replicas, (_, count) -> new Findings(held, count));
     }
 
     private CompletableFuture<Boolean> isHeld(RedisAsyncCommands<String, String> redis, LockGrant grant) {

@@ -27,7 +27,7 @@ class ScriptBatchTests extends AbstractRedisTests {
 
     private static final String KEEP_TOKEN = "3600000";
 
-    private final ScriptBatch batch = new ScriptBatch(cause -> {});
+    private final ScriptBatch batch = new ScriptBatch(_ -> {});
     private StatefulRedisConnection<String, String> connection;
     private String inbox;
 
@@ -282,7 +282,7 @@ class ScriptBatchTests extends AbstractRedisTests {
     @Test
     void aClaimThatRetriesGetsTheSameGrant() {
         LockClaim claim = claim("a", LONG, LONG);
-        ScriptBatch alone = new ScriptBatch(cause -> {});
+        ScriptBatch alone = new ScriptBatch(_ -> {});
         CompletableFuture<Object> first = claimed(alone, claim);
         send(alone);
         CompletableFuture<Object> again = claimed(batch, claim);
@@ -316,7 +316,7 @@ class ScriptBatchTests extends AbstractRedisTests {
         released(batch, granted(claim("b", LONG, LONG)));
         for (String reader : List.of("one", "two")) {
             String[] arguments = {KEEP_TOKEN, reader, "60000", "0", "1", "s0 shop& host& main", inbox + " 2000 0 0"};
-            batch.add(new ScriptRequest<>(Script.ACQUIRE, keys, arguments, (reply, failure) -> {}));
+            batch.add(new ScriptRequest<>(Script.ACQUIRE, keys, arguments, (_, _) -> {}));
         }
 
         send(batch);
@@ -359,12 +359,12 @@ class ScriptBatchTests extends AbstractRedisTests {
 
     @Test
     void aBatchThatIsFullEncodedOrFailedAcceptsNoMore() {
-        ScriptBatch full = new ScriptBatch(cause -> {});
+        ScriptBatch full = new ScriptBatch(_ -> {});
         IntStream.range(0, ScriptBatch.LIMIT).forEach(i -> claimed(full, claim("lock-" + i, LONG, LONG)));
-        ScriptBatch encoded = new ScriptBatch(cause -> {});
+        ScriptBatch encoded = new ScriptBatch(_ -> {});
         claimed(encoded, claim("a", LONG, LONG));
         encoded.encode(Unpooled.buffer());
-        ScriptBatch failed = new ScriptBatch(cause -> {});
+        ScriptBatch failed = new ScriptBatch(_ -> {});
         CompletableFuture<Object> failure = claimed(failed, claim("a", LONG, LONG));
         connection.close();
         failed.sendOn(connection.async());
@@ -408,7 +408,7 @@ class ScriptBatchTests extends AbstractRedisTests {
 
     /** Sends the claim in a separate batch. */
     private Object sent(LockClaim claim) {
-        ScriptBatch alone = new ScriptBatch(cause -> {});
+        ScriptBatch alone = new ScriptBatch(_ -> {});
         CompletableFuture<Object> outcome = claimed(alone, claim);
         send(alone);
         return outcome.join();

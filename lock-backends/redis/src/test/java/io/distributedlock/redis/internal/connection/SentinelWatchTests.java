@@ -82,7 +82,7 @@ class SentinelWatchTests extends ClosingTests {
     /** The provider closes new connections while it leaves a primary, and so does a server that is reconfigured. */
     private static int portOfNextConnection(ConnectionProvider provider) {
         return await().ignoreExceptionsInstanceOf(RedisException.class)
-                .until(() -> portOf(provider.connect()), port -> true);
+                .until(() -> portOf(provider.connect()), _ -> true);
     }
 
     /** A Sentinel refuses until it has recent information about a replica. */

@@ -61,7 +61,7 @@ class LockKeysTests {
                     ScriptKeys keys = new LockKeys(namespace).ofLock(name);
                     for (String key : keys.withTombstone(holder)) {
                         String owner = key.equals(keys.slotToken()) ? namespace : namespace + " | " + name;
-                        assertThat(owners.merge(key, owner, (first, second) -> first))
+                        assertThat(owners.merge(key, owner, (first, _) -> first))
                                 .as(key)
                                 .isEqualTo(owner);
                     }
