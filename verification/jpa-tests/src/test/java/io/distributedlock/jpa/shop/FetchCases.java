@@ -135,7 +135,8 @@ abstract class FetchCases extends ShopFixture {
         for (int before = 1; before <= 5; before++) {
             other("insert into review (id, body) values (%s, 'loose')".formatted(-10 - before));
             getsTheNewReview(() -> entities.createQuery(
-                            "from Review r left join fetch r.item i left join fetch i.reviews order by r.id",
+                            "from Review r left join fetch r.item i left join fetch i.reviews"
+                                    + " where r.id <> -1 order by r.id",
                             Review.class)
                     .getResultList()
                     .getLast()
