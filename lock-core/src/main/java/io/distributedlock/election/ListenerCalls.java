@@ -5,6 +5,7 @@ import io.distributedlock.internal.Durations;
 import io.distributedlock.internal.Exits;
 import io.distributedlock.internal.lease.EngineWiring.Detachable;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -94,15 +95,19 @@ final class ListenerCalls {
      * Reports that the current thread closes the election. If that is the listener, it may be closing the whole
      * application, which an interrupt would cut short.
      *
+     * @param current the lease of the present leadership, which may be later than that of the running event
      * @return whether the current thread is in the listener
      */
-    synchronized boolean closing() {
+    synchronized boolean closing(@Nullable Lease current) {
         if (running == null || !running.thread.equals(Thread.currentThread())) {
             return false;
         }
         running.isClosing = true;
-        if (running.leadership instanceof Detachable lease) {
-            lease.detach(); // the shutdown releases it, as it does the leases of the closing thread
+        // The shutdown then releases them, as it does the leases of the closing thread.
+        for (Lease each : Arrays.asList(running.leadership, current)) {
+            if (each instanceof Detachable lease) {
+                lease.detach();
+            }
         }
         return true;
     }

@@ -265,6 +265,24 @@ class HandOverTests {
     }
 
     @Test
+    void revokedListenerThatStopsTheApplicationFreesALaterLeadership() {
+        old.onRevoked = () -> {
+            until(() -> old.election.isLeader(ROLE));
+            old.election.close();
+            old.locks.stop();
+            events.add("old has stopped");
+        };
+        old.election.start();
+        until(() -> events.contains("old starts"));
+
+        old.locks.forceRelease(old.locks.held().getFirst().name());
+        until(() -> events.contains("old has stopped"));
+        next.election.start();
+
+        until(() -> events.contains("next starts"));
+    }
+
+    @Test
     void hungListenerKeepsTheLockForAMinute() {
         ManualTime time = new ManualTime();
         old.onRevoked = mayReturn::await;

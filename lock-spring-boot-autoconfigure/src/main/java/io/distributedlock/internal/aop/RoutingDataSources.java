@@ -42,11 +42,6 @@ final class RoutingDataSources {
     static Optional<Object> currentTarget(Object router) {
         Object target = ReflectionUtils.invokeMethod(CURRENT_TARGET, router);
         Object next = behind(target);
-        return next == null ? Optional.ofNullable(unwrapped(target)) : currentTarget(next);
-    }
-
-    /** A router may wrap its choice anew for each call. */
-    private static @Nullable Object unwrapped(@Nullable Object target) {
-        return target instanceof DelegatingDataSource wrapper ? unwrapped(wrapper.getTargetDataSource()) : target;
+        return next == null ? Optional.ofNullable(target) : currentTarget(next);
     }
 }

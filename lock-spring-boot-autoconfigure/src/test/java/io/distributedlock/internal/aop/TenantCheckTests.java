@@ -67,21 +67,29 @@ class TenantCheckTests {
     }
 
     static <T> void withRouter(Class<T> bean, Supplier<Object> key, BiConsumer<T, ApplicationContext> test) {
+        withRouter(
+                bean,
+                router(
+                        key,
+                        new DriverManagerDataSource("jdbc:h2:mem:MAIN"),
+                        new DriverManagerDataSource("jdbc:h2:mem:NORTH")),
+                test);
+    }
+
+    private static AbstractRoutingDataSource router(Supplier<Object> key, DataSource main, DataSource north) {
         AbstractRoutingDataSource router = new AbstractRoutingDataSource() {
             @Override
             protected Object determineCurrentLookupKey() {
                 return key.get();
             }
         };
-        withRouter(bean, router, test);
+        router.setDefaultTargetDataSource(main);
+        router.setTargetDataSources(Map.of("main", main, "north", north));
+        router.afterPropertiesSet();
+        return router;
     }
 
-    private static <T> void withRouter(
-            Class<T> bean, AbstractRoutingDataSource router, BiConsumer<T, ApplicationContext> test) {
-        DataSource main = new DriverManagerDataSource("jdbc:h2:mem:MAIN");
-        router.setDefaultTargetDataSource(main);
-        router.setTargetDataSources(Map.of("main", main, "north", new DriverManagerDataSource("jdbc:h2:mem:NORTH")));
-        router.afterPropertiesSet();
+    private static <T> void withRouter(Class<T> bean, DataSource router, BiConsumer<T, ApplicationContext> test) {
         Locking.application(bean)
                 .withBean("tenants", DataSource.class, () -> new LazyConnectionDataSourceProxy(router))
                 .withConfiguration(AutoConfigurations.of(
@@ -111,18 +119,10 @@ class TenantCheckTests {
     }
 
     @Test
-    void routerThatWrapsEachChoiceIsChecked() {
-        AbstractRoutingDataSource router = new AbstractRoutingDataSource() {
-            @Override
-            protected Object determineCurrentLookupKey() {
-                return TENANT.get();
-            }
-
-            @Override
-            protected DataSource determineTargetDataSource() {
-                return new DelegatingDataSource(super.determineTargetDataSource());
-            }
-        };
+    void tenantsThatWrapOnePoolAreToldApart() {
+        DataSource pool = new DriverManagerDataSource("jdbc:h2:mem:MAIN");
+        AbstractRoutingDataSource router =
+                router(TENANT::get, new DelegatingDataSource(pool), new DelegatingDataSource(pool));
         withRouter(Orders.class, router, (orders, _) -> {
             TENANT.set("north");
 
