@@ -23,4 +23,7 @@ public abstract class ThreadLeases {
 
     /** Makes the thread forget the marked leases. They stay open and are renewed, and any thread can close them. */
     public abstract void detachLeftOpen();
+
+    /** Whether the application has to close one of these leases, as opposed to an annotation. */
+    public abstract boolean hasLeaseInCode();
 }

@@ -158,7 +158,7 @@ public final class CommitCheck implements TransactionExecutionListener {
         if (hasNoLock(watched)) {
             return needed;
         }
-        if (ThreadLeases.ofThread().isPresent()) {
+        if (ThreadLeases.ofThread().filter(ThreadLeases::hasLeaseInCode).isPresent()) {
             currentLeases().stream()
                     .filter(lease -> lease instanceof EngineWiring.Deferrable own && own.awaitsClose())
                     .forEach(needed::add);

@@ -5,6 +5,7 @@ import io.distributedlock.LockLostException;
 import io.distributedlock.internal.lease.EngineWiring.Deferrable;
 import io.distributedlock.internal.lease.EngineWiring.TakesTurns;
 import io.distributedlock.internal.lease.GroupRelease;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -80,10 +81,12 @@ public record Leases(List<Lease> all) {
 
     /** Asks each store once whether it still has its locks, so that {@link #ensureNotLost} knows. */
     static void confirm(List<Lease> leases) {
-        List<Deferrable> left = leases.stream()
-                .filter(Deferrable.class::isInstance)
-                .map(Deferrable.class::cast)
-                .toList();
+        List<Deferrable> left = new ArrayList<>();
+        for (Lease lease : leases) {
+            if (lease instanceof Deferrable own) {
+                left.add(own);
+            }
+        }
         while (!left.isEmpty()) {
             left = left.getFirst().confirm(left);
         }
