@@ -3,6 +3,7 @@ package io.distributedlock.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import io.distributedlock.Lease;
 import io.distributedlock.LockRequest;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -26,5 +27,22 @@ class LargeGroupTests extends EngineFixture {
         long few = bytesPerName(1_000);
 
         assertThat(bytesPerName(10_000)).isLessThan(few * 3 / 2);
+    }
+
+    private long bytesPerSingleLock(int names) {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        IntStream.range(0, names)
+                .mapToObj(i -> engine.acquire(LockRequest.of(names + ":" + i).template("item")))
+                .toList()
+                .forEach(Lease::close);
+        return (threads.getCurrentThreadAllocatedBytes() - before) / names;
+    }
+
+    @Test
+    void allocationIsLinearForLocksThatAreTakenOneByOne() {
+        long few = bytesPerSingleLock(500);
+
+        assertThat(bytesPerSingleLock(4_000)).isLessThan(few * 3 / 2);
     }
 }
