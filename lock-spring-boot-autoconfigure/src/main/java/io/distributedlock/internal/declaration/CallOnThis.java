@@ -33,6 +33,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -79,14 +80,23 @@ record CallOnThis(DirectMethodHandleDesc target, Set<Integer> operands, int line
                 DirectMethodHandleDesc target = targetOf(call);
                 int count = target.invocationType().parameterCount();
                 calls.add(new CallOnThis(target, positionsOfThis(stack, count), line));
-            } else if (element instanceof InvokeDynamicInstruction lambda
-                    && lambda.bootstrapMethod().owner().equals(LAMBDAS)
-                    && lambda.bootstrapArgs().get(1) instanceof DirectMethodHandleDesc body) {
-                int captured = lambda.typeSymbol().parameterCount();
-                calls.add(new CallOnThis(body, positionsOfThis(stack, captured), line));
+            } else if (element instanceof InvokeDynamicInstruction lambda) {
+                DirectMethodHandleDesc body = lambdaBodyOf(lambda).orElse(null);
+                if (body != null) {
+                    calls.add(new CallOnThis(
+                            body, positionsOfThis(stack, lambda.typeSymbol().parameterCount()), line));
+                }
             }
         }
         return calls.stream().filter(call -> !call.operands.isEmpty()).toList();
+    }
+
+    /** Empty unless the instruction creates a lambda or method reference. */
+    static Optional<DirectMethodHandleDesc> lambdaBodyOf(InvokeDynamicInstruction call) {
+        return call.bootstrapMethod().owner().equals(LAMBDAS)
+                        && call.bootstrapArgs().get(1) instanceof DirectMethodHandleDesc body
+                ? Optional.of(body)
+                : Optional.empty();
     }
 
     /** Whether an override of the target runs in its place. */
