@@ -43,6 +43,6 @@ class LargeGroupTests extends EngineFixture {
     void allocationIsLinearForLocksThatAreTakenOneByOne() {
         long few = bytesPerSingleLock(500);
 
-        assertThat(bytesPerSingleLock(4_000)).isLessThan(few * 3 / 2);
+        assertThat(bytesPerSingleLock(8_000)).isLessThan(few * 3 / 2);
     }
 }
