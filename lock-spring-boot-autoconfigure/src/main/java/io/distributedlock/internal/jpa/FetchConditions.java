@@ -63,7 +63,8 @@ final class FetchConditions {
 
     /** An inner fetch of a reference counts as a way to save queries, and not as a condition. */
     private void addJoins(SqmFrom<?, ?> from) {
-        isUnderstood &= from.getSqmTreats().stream().noneMatch(SqmFrom::hasJoins);
+        List<? extends SqmFrom<?, ?>> treats = from.getSqmTreats(); // their own type differs in Hibernate 6
+        isUnderstood &= treats.stream().noneMatch(SqmFrom::hasJoins);
         for (SqmJoin<?, ?> join : from.getSqmJoins()) {
             if (join instanceof SqmAttributeJoin<?, ?> part) {
                 if (part.isFetched()) {
