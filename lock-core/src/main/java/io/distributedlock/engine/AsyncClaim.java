@@ -54,7 +54,7 @@ final class AsyncClaim<T> {
             if (granted.isSettled()) {
                 withdraw();
             }
-            acquirer.after(next.end(), this::advance);
+            next.end().whenComplete((_, _) -> acquirer.listeners().callBack(this::advance));
         } catch (Throwable e) { // the caller waits for this future only
             claim.abandon(e);
             granted.refuse(e);

@@ -10,7 +10,7 @@ record Diagnostics(Outages outages, Watchdog watchdog, EngineClock clock) implem
 
     @Override
     public void ranWithoutLock(String name) {
-        outages.log().ranWithoutLock(name);
+        outages.log.ranWithoutLock(name);
     }
 
     @Override

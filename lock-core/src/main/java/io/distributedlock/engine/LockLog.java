@@ -19,15 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Logs at DEBUG which locks are waited for, acquired, rejected and released. */
-final class LockLog implements LockListener {
+record LockLog(LockBackend backend) implements LockListener {
 
     private static final Logger log = LoggerFactory.getLogger(LockLog.class);
-
-    private final LockBackend backend;
-
-    LockLog(LockBackend backend) {
-        this.backend = backend;
-    }
 
     boolean isOn() {
         return log.isDebugEnabled();

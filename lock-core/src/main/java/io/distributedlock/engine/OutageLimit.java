@@ -26,7 +26,7 @@ record OutageLimit(int limit, Outages outages, LocalQueues queues, LockException
             if (refusal != null) {
                 queues.end(waiter, refusal);
             } else {
-                outages.log().callWaits(waiter);
+                outages.log.callWaits(waiter);
             }
         }
     }

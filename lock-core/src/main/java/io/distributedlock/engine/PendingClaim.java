@@ -2,6 +2,7 @@ package io.distributedlock.engine;
 
 import io.distributedlock.spi.LockClaim;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A claim in the store for the callers in a {@link LocalQueue}. {@link ClaimSender} sends it. */
@@ -81,12 +82,10 @@ final class PendingClaim {
 
     /** Why the last attempt of one of these claims failed; {@code null} when none did. */
     static @Nullable Throwable lastFailure(List<PendingClaim> claims) {
-        for (PendingClaim claim : claims) {
-            Throwable failure = claim.lastFailure;
-            if (failure != null) {
-                return failure;
-            }
-        }
-        return null;
+        return claims.stream()
+                .map(claim -> claim.lastFailure)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 }

@@ -69,7 +69,7 @@ final class PendingClaims {
     }
 
     /**
-     * Removes a claim that no caller needs. Older claims are kept for their position in the store, unless they time out
+     * Removes a claim that no caller needs; there must be at least one claim. Older claims are kept for their position in the store, unless they time out
      * first.
      *
      * @param first the first of the callers that wait; {@code null} if none does
@@ -77,9 +77,6 @@ final class PendingClaims {
      */
     @Nullable
     PendingClaim removeSurplus(int callers, @Nullable Waiter first) {
-        if (claims.isEmpty()) {
-            return null;
-        }
         PendingClaim oldest = claims.getFirst();
         if (first == null || !oldest.fits(first.request())) {
             return claims.removeFirst();

@@ -1,0 +1,19 @@
+package io.distributedlock.internal.store;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** Sends requests to a store. */
+public final class Requests {
+
+    private Requests() {}
+
+    /** Treats a client that throws like a request that has failed. */
+    public static <T> CompletableFuture<T> send(Supplier<CompletableFuture<T>> request) {
+        try {
+            return request.get();
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+}
