@@ -52,17 +52,16 @@ record Database(
     private static final String REPEATED_TABLES =
             "select lower(table_name) from information_schema.tables group by lower(table_name) having count(*) > 1";
 
-    private record Key(String factory, @Nullable String url) {}
-
-    private static final Map<Key, Database> KNOWN = new ConcurrentHashMap<>();
+    /** By the factory's ID and the URL. */
+    private static final Map<Map.Entry<String, String>, Database> KNOWN = new ConcurrentHashMap<>();
 
     static Database of(SessionImplementor session, Connection connection, boolean isAtLock) throws SQLException {
-        Key key =
-                new Key(session.getFactory().getUuid(), connection.getMetaData().getURL());
+        String url = String.valueOf(connection.getMetaData().getURL());
+        Map.Entry<String, String> key = Map.entry(session.getFactory().getUuid(), url);
         Database known = KNOWN.get(key);
         // While one lock reads the facts, the others keep the old ones.
         if (known == null || (isAtLock && known.isOld() && KNOWN.replace(key, known, known.asOfNow()))) {
-            known = read(String.valueOf(key.url).split("\\?", 2)[0], session, connection);
+            known = read(url.split("\\?", 2)[0], session, connection);
             KNOWN.put(key, known);
         }
         return known;

@@ -29,8 +29,10 @@ final class Origins implements SessionEventListener {
     private static final Map<SessionImplementor, WeakReference<Origins>> OF_SESSION =
             Collections.synchronizedMap(new WeakHashMap<>());
 
-    /** Saves that lookup for each row. */
-    private static final ThreadLocal<WeakReference<Origins>> LATEST = new ThreadLocal<>();
+    /** By thread ID. Saves that lookup for each row, and is faster than a thread-local. A race only causes a miss. */
+    @SuppressWarnings("unchecked")
+    private static final @Nullable WeakReference<Origins>[] LATEST =
+            (WeakReference<Origins>[]) new WeakReference<?>[1024];
 
     /** The last known write of a row. */
     enum Write {
@@ -60,7 +62,7 @@ final class Origins implements SessionEventListener {
     private final Set<Object[]> created = Collections.newSetFromMap(new WeakHashMap<>());
 
     /** The first states that were loaded. Hibernate keeps none for a read-only entity. */
-    private final List<FirstState> firstStates = new ArrayList<>();
+    private final List<FirstState> firstStates = new ArrayList<>(Selection.MOST_ENTITIES);
 
     // A statement uses one event of each kind for all its rows, and so is looked up once.
     private @Nullable PreLoadEvent loadingEvent;
@@ -71,6 +73,7 @@ final class Origins implements SessionEventListener {
 
     private Origins(SessionImplementor session, boolean isOfThread) {
         this.session = session;
+
         this.places = new Places(session, isOfThread);
         this.collections = new WholeCollections(session);
         if (session.isOpen()) { // with JTA, the flush follows the close
@@ -84,7 +87,8 @@ final class Origins implements SessionEventListener {
 
     @SuppressWarnings("ReferenceEquality")
     static Origins of(SessionImplementor session, boolean isOfThread) {
-        WeakReference<Origins> latest = LATEST.get();
+        int slot = (int) (Thread.currentThread().threadId() % LATEST.length);
+        WeakReference<Origins> latest = LATEST[slot];
         Origins origins = latest == null ? null : latest.get();
         if (origins != null && origins.session == session) {
             return origins;
@@ -96,7 +100,7 @@ final class Origins implements SessionEventListener {
             latest = new WeakReference<>(origins);
             OF_SESSION.put(session, latest);
         }
-        LATEST.set(latest);
+        LATEST[slot] = latest;
         return origins;
     }
 

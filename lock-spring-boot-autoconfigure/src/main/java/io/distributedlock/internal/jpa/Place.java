@@ -39,6 +39,12 @@ record Place(
         }
     }
 
+    /** Each request hashes a place, and a record's own method is measurably slower. */
+    @Override
+    public int hashCode() {
+        return url.hashCode();
+    }
+
     /** Whether a read at the other place shows the rows that were read at this one. */
     boolean isShownBy(Place other) {
         return !equals(UNKNOWN)

@@ -48,7 +48,7 @@ final class WholeCollections {
 
     /** @return whether the statement has begun to fill collections */
     boolean rowIsLoading(RunningQuery query) {
-        Collection<?> loading = query.loadingCollections();
+        Collection<?> loading = context.getCollectionEntriesSize() == 0 ? null : query.loadingCollections();
         if (loading != null) {
             running.put(query.state(), loading);
         }
