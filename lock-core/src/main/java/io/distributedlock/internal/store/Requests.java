@@ -1,5 +1,6 @@
 package io.distributedlock.internal.store;
 
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -11,7 +12,7 @@ public final class Requests {
     /** Treats a client that throws like a request that has failed. */
     public static <T> CompletableFuture<T> send(Supplier<CompletableFuture<T>> request) {
         try {
-            return request.get();
+            return Objects.requireNonNull(request.get(), "the client has returned no future");
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
