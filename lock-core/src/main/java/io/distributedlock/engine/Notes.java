@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 /** Reads and writes the notes of holders. A note that is set in a transaction is written after the commit. */
 final class Notes {
 
+    final BlockingStoreCalls store;
+
     private final HeldLeases leases;
-    private final BlockingStoreCalls store;
 
     /** Orders notes by when they were set, which need not be the order of their commits. */
     private final AtomicLong sequence = new AtomicLong();
