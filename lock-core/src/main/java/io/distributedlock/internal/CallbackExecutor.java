@@ -10,6 +10,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs application code: callbacks of futures, and asynchronous methods. Such code may block until another callback has
@@ -22,6 +23,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class CallbackExecutor implements Executor {
 
+    private static final ScopedValue<Runnable> RUNNING = ScopedValue.newInstance();
+
     private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
     private final ThreadPoolExecutor threads;
 
@@ -31,6 +34,11 @@ public final class CallbackExecutor implements Executor {
     /** @param factory creates the threads, which end after 10 s of idleness */
     public CallbackExecutor(ThreadFactory factory) {
         threads = new ThreadPoolExecutor(0, Integer.MAX_VALUE, 10, SECONDS, new SynchronousQueue<>(), factory);
+    }
+
+    /** Returns the callback that the calling thread runs for such an executor, if any. */
+    public static @Nullable Runnable running() {
+        return RUNNING.isBound() ? RUNNING.get() : null;
     }
 
     @Override
@@ -60,7 +68,7 @@ public final class CallbackExecutor implements Executor {
             ensureWorker();
             if (callback != null) {
                 Thread.interrupted(); // the previous callback may have left the flag set
-                callback.run();
+                ScopedValue.where(RUNNING, callback).run(callback);
             }
         } while (tryBecomeWorker());
     }

@@ -54,7 +54,9 @@ final class FutureCall {
             transaction.refuseToJoin(invocation.locked(), invocation.targetClass());
         }
         AsyncCall call = AsyncCall.start(invocation, ListenerContainers.origin());
-        call.granted().whenCompleteAsync((leases, _) -> granted(call, leases), threads);
+        call.granted()
+                .whenCompleteAsync(
+                        (leases, _) -> granted(call, leases), new Continuations(threads, on -> on).afterEngine());
         // A caller that cancels the future, or lets it time out, no longer wants the locks.
         result.whenComplete((_, _) -> call.granted().cancel(true));
         return result;

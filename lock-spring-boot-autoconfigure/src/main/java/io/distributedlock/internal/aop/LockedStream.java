@@ -8,7 +8,6 @@ import io.distributedlock.internal.transaction.Leases;
 import io.distributedlock.internal.transaction.LockScope;
 import io.distributedlock.internal.transaction.ReactiveTransactions;
 import io.distributedlock.internal.transaction.SurroundingTransaction;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import reactor.core.publisher.Flux;
@@ -29,7 +28,7 @@ final class LockedStream {
     private final AsyncCall async;
     private final LockScope scope;
     private final RunningCall running;
-    private final Executor threads;
+    private final Continuations threads;
 
     /** Whether the locks are kept until a transaction around the subscriber has completed. */
     private volatile boolean joinsTransaction;
@@ -37,7 +36,7 @@ final class LockedStream {
     /** Whether the work was cancelled because a lock was lost. */
     private volatile boolean interrupted;
 
-    LockedStream(ReactiveCall call, AsyncCall async, Leases leases, Executor threads) {
+    LockedStream(ReactiveCall call, AsyncCall async, Leases leases, Continuations threads) {
         this.invocation = call.invocation();
         this.async = async;
         this.scope = async.begin(invocation.locked(), leases);
@@ -50,10 +49,10 @@ final class LockedStream {
     /** A single result is awaited even after a cancellation, unless that rolls back the subscriber's transaction. */
     Flux<Object> run(ContextView subscriber) {
         subscriber.<AtomicBoolean>getOrEmpty(HAS_LOCKED).ifPresent(request -> request.set(true));
-        return invocation.locked().completion() == CompletionType.FLUX
-                        || (invocation.transaction() != null && ReactiveTransactions.isIn(subscriber))
-                ? held()
-                : Uncancelled.of(held().singleOrEmpty(), invocation.locked(), loss())
+        boolean isInTransaction = invocation.transaction() != null && ReactiveTransactions.isIn(subscriber);
+        return invocation.locked().completion() == CompletionType.FLUX || isInTransaction
+                ? held(isInTransaction)
+                : Uncancelled.of(held(false).singleOrEmpty(), invocation.locked(), loss())
                         .flux();
     }
 
@@ -62,16 +61,16 @@ final class LockedStream {
         return Mono.create(sink -> sink.onDispose(LossWatch.of(scope.leasesWithOuter(), sink::success)::close));
     }
 
-    private Flux<Object> held() {
+    private Flux<Object> held(boolean isInTransaction) {
         return Flux.usingWhen(
                 Mono.just(this),
-                stream -> stream.work().concatWith(checked()),
+                stream -> stream.work(isInTransaction).concatWith(checked()),
                 LockedStream::release,
                 LockedStream::failed,
                 LockedStream::cancelled);
     }
 
-    private Flux<Object> work() {
+    private Flux<Object> work(boolean isInTransaction) {
         LockedMethod locked = invocation.locked();
         Flux<Object> work = method.stream();
         if (locked.completion() == CompletionType.MONO) {
@@ -90,7 +89,9 @@ final class LockedStream {
             work = givingUpTurns(work);
         }
         SurroundingTransaction transaction = invocation.transaction();
-        return transaction == null ? work : joining(transaction).thenMany(work);
+        return transaction == null || !isInTransaction
+                ? work
+                : joining(transaction).thenMany(work);
     }
 
     /** The subscriber may answer an element with a sibling of this call, and request no more until that has ended. */
@@ -166,7 +167,8 @@ final class LockedStream {
             scope.leases().forTurns(TakesTurns::endTurn); // the next call of a transaction cannot wait for its commit
             return joinsTransaction
                     ? Mono.empty()
-                    : Mono.fromFuture(scope.leases().releaseAsync(), true).publishOn(Schedulers.fromExecutor(threads));
+                    : Mono.fromFuture(scope.leases().releaseAsync(), true)
+                            .publishOn(Schedulers.fromExecutor(threads.afterEngine()));
         });
     }
 }

@@ -6,7 +6,6 @@ import io.distributedlock.LockNotAcquiredException;
 import io.distributedlock.internal.transaction.Leases;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -20,15 +19,16 @@ final class LockedSubscription {
 
     private final ReactiveCall call;
     private final AsyncCall async;
-    private final Executor threads;
+    private final Continuations threads;
 
     /** Set by whichever happens first: the work starts, or the subscriber cancels. */
     private final AtomicBoolean settled = new AtomicBoolean();
 
-    LockedSubscription(ReactiveCall call, AsyncCall async, Executor threads) {
+    LockedSubscription(ReactiveCall call, AsyncCall async, CallerContext subscriber) {
         this.call = call;
         this.async = async;
-        this.threads = ListenerContainers.continuing(async.origin(), threads);
+        this.threads = new Continuations(
+                call.threads(), on -> ListenerContainers.continuing(async.origin(), subscriber.on(on)));
     }
 
     Flux<Object> run() {
@@ -51,7 +51,7 @@ final class LockedSubscription {
                                 sink.error(failure);
                             }
                         },
-                        threads);
+                        threads.afterEngine());
     }
 
     /** Cancels the request. A grant that is already in flight is released. */

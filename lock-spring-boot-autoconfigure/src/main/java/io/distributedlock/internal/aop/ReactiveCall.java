@@ -5,7 +5,6 @@ import io.distributedlock.internal.declaration.LockedMethod;
 import io.distributedlock.internal.lease.CallOptions.Origin;
 import io.distributedlock.internal.transaction.ReactiveTransactions;
 import java.lang.reflect.Method;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -78,14 +77,14 @@ record ReactiveCall(GuardedInvocation invocation, CallThreads threads, CallerCon
 
     /** If the subscriber is itself part of a locked call, its Reactor context carries that call on any thread. */
     private Flux<Object> subscribed(ContextView subscriber) {
-        Executor subscriberThreads = threads.capture().on(threads);
+        CallerContext context = threads.capture();
         ReactiveCall call = new ReactiveCall(invocation.ofSubscription(), threads, caller);
         AsyncCall around = subscriber.getOrDefault(AsyncCall.KEY, null);
         if (around == null) {
-            return new LockedSubscription(call, start(subscriber), subscriberThreads).run();
+            return new LockedSubscription(call, start(subscriber), context).run();
         }
         try (AsyncCall.Scope _ = around.enter()) {
-            return new LockedSubscription(call, start(subscriber), subscriberThreads).run();
+            return new LockedSubscription(call, start(subscriber), context).run();
         }
     }
 

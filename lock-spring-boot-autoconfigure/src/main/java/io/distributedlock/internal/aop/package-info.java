@@ -50,7 +50,8 @@
  *       caller, and also waits for the returned future.
  *   <li>The <b>{@code lock-call} threads</b> ({@code CallThreads}) invoke the other methods that return a future or a
  *       stream, deliver their results after the release, and wait for scheduled runs of such methods. They also run the
- *       background store requests of jobs and their metrics.
+ *       background store requests of jobs and their metrics. A step that follows a reply of the engine stays on its
+ *       {@code lock-callback} thread instead ({@code Continuations}).
  *   <li>The <b>thread that completes the future or stream</b> checks the outcome and starts the release.
  *   <li>The <b>thread that reports a loss</b> (usually the engine's {@code lock-callback}) only interrupts the thread
  *       that runs the method, or submits a task to {@code CallThreads}.

@@ -236,7 +236,7 @@ class FutureCallTests {
             try (Lease outer = at.locks().acquire(LockRequest.of("order:1"))) {
                 CompletableFuture<String> result = at.orders().ship(1);
                 await().until(() -> at.orders().calls() == 1);
-                assertThat(at.orders().thread()).startsWith("lock-call-");
+                assertThat(at.orders().thread()).startsWith("lock-call");
                 at.orders().work().complete("shipped");
                 assertThat(result).succeedsWithin(30, SECONDS).isEqualTo("shipped");
                 assertThat(outer.isHeld()).isTrue();

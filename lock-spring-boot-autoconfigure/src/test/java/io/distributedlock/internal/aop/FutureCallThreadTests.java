@@ -138,7 +138,7 @@ class FutureCallThreadTests {
             for (int i = 0; i < 200; i++) {
                 assertThat(around.<String>execute(
                                 _ -> at.orders().describeThread().join()))
-                        .matches("lock-call-\\d+");
+                        .matches("lock-call(back)?-\\d+");
             }
         });
     }
