@@ -69,8 +69,8 @@ final class PendingClaims {
     }
 
     /**
-     * Removes a claim that no caller needs; there must be at least one claim. Older claims are kept for their position in the store, unless they time out
-     * first.
+     * Removes a claim that no caller needs; there must be at least one claim. Older claims are kept for their position
+     * in the store, unless they time out first.
      *
      * @param first the first of the callers that wait; {@code null} if none does
      * @return {@code null} when all are needed

@@ -7,6 +7,7 @@ import io.distributedlock.internal.name.MethodExpressions;
 import io.distributedlock.internal.name.NameTemplate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -75,12 +76,14 @@ record LockDeclaration(List<NameTemplate> names, @Nullable Expression condition,
     }
 
     /** Returns one request for each lock name of a call. */
-    Stream<LockRequest> requests(EvaluationContext call) {
-        return names.stream()
-                .flatMap(template -> template.names(call).stream().map(name -> request(name, template.text())));
+    List<LockRequest> requests(EvaluationContext call) {
+        List<LockRequest> requests = new ArrayList<>(1);
+        for (NameTemplate template : names) {
+            template.names(call).forEach(name -> requests.add(request(name, template.text())));
+        }
+        return requests;
     }
 
-    /** Returns the name templates, for metrics. */
     Stream<String> templates() {
         return names.stream().map(NameTemplate::text);
     }

@@ -46,6 +46,14 @@ public final class LockedMethod {
     private final boolean isAsync;
     private final boolean isScheduled;
 
+    // Each call needs these, and reading an annotation takes reflection.
+    private final OnLoss onLoss;
+    private final OnOutage onOutage;
+    private final OnContention onContention;
+    private final Guarantee guarantee;
+    private final Fencing fencing;
+    private final String manager;
+
     /**
      * @param locks the annotations; at least one
      * @throws InvalidLockException if they are invalid
@@ -56,6 +64,12 @@ public final class LockedMethod {
         new AnnotationValidator(method, completion).check(locks);
         this.method = method;
         this.common = locks.getFirst();
+        this.onLoss = common.onLoss();
+        this.onOutage = common.onOutage();
+        this.onContention = common.onContention();
+        this.guarantee = common.guarantee();
+        this.fencing = common.fencing();
+        this.manager = common.manager();
         this.expressions = new MethodExpressions(method, InvalidLockException.describe(method), beanFactory);
         this.schedule = JobSchedule.of(method, expressions::resolvePlaceholders);
         try {
@@ -118,27 +132,27 @@ public final class LockedMethod {
 
     /** Whether a call that has lost its lock ends with an exception. */
     public boolean throwsOnLoss() {
-        return common.onLoss() != OnLoss.IGNORE;
+        return onLoss != OnLoss.IGNORE;
     }
 
     /** Whether a call is interrupted when it loses its lock. */
     public boolean interruptsOnLoss() {
-        return common.onLoss() == OnLoss.INTERRUPT;
+        return onLoss == OnLoss.INTERRUPT;
     }
 
     /** Whether the method has {@code guarantee = CORRECTNESS}. */
     boolean isFenced() {
-        return common.guarantee() == Guarantee.CORRECTNESS;
+        return guarantee == Guarantee.CORRECTNESS;
     }
 
     /** Whether the library enters a fence, in the method's transaction. */
     public boolean isFencedInTransaction() {
-        return CorrectnessValidator.isInTransaction(common);
+        return isFenced() && CorrectnessValidator.isInTransaction(common);
     }
 
     /** Whether the method must enter a fence itself. */
     public boolean isFencedManually() {
-        return isFenced() && common.fencing() == Fencing.MANUAL;
+        return isFenced() && fencing == Fencing.MANUAL;
     }
 
     /**
@@ -169,7 +183,7 @@ public final class LockedMethod {
         EvaluationContext noCall = expressions.call(null, new Object[method.getParameterCount()]);
         try {
             List<LockRequest> locks = declarations.stream()
-                    .flatMap(declaration -> declaration.requests(noCall))
+                    .flatMap(declaration -> declaration.requests(noCall).stream())
                     .toList();
             return locks.size() == 1 ? Optional.of(locks.getFirst()) : Optional.empty();
         } catch (IllegalArgumentException _) { // it depends on the call
@@ -179,7 +193,7 @@ public final class LockedMethod {
 
     /** Returns the bean name of the {@code LockManager}; empty if the annotation names none. */
     public String manager() {
-        return common.manager();
+        return manager;
     }
 
     /** Whether the minHoldTime follows the schedule, as that of {@link ScheduledLock} does by default. */
@@ -237,7 +251,7 @@ public final class LockedMethod {
      */
     public List<LockRequest> requests(Object target, @Nullable Object[] arguments, Consumer<String> bypassed) {
         EvaluationContext call = expressions.call(target, arguments);
-        Map<String, LockRequest> byName = new LinkedHashMap<>();
+        Map<String, LockRequest> byName = new LinkedHashMap<>(2);
         try {
             for (LockDeclaration declaration : declarations) {
                 if (declaration.applies(call)) {
@@ -255,13 +269,13 @@ public final class LockedMethod {
     /** Whether the annotation leaves open how long a call waits, and has it throw afterwards. */
     public boolean hasDefaultWait() {
         return declarations.getFirst().times().waitTime() == null
-                && common.onContention() == OnContention.THROW
+                && onContention == OnContention.THROW
                 && !goesOnInOutage();
     }
 
     /** Whether a call is skipped if its locks cannot be acquired. */
     public boolean skipsOnContention() {
-        return common.onContention() == OnContention.SKIP;
+        return onContention == OnContention.SKIP;
     }
 
     /** Throws, skips the call or runs the fallback, as {@code onContention} says. */
@@ -271,12 +285,12 @@ public final class LockedMethod {
 
     /** Whether a call runs the method or its fallback during an outage, instead of throwing. */
     public boolean goesOnInOutage() {
-        return common.onOutage() != OnOutage.THROW;
+        return onOutage != OnOutage.THROW;
     }
 
     /** Whether a call runs the method without its locks after this failure. */
     public boolean runsDespite(LockBackendException failure) {
-        return common.onOutage() == OnOutage.RUN && failure.isOutage();
+        return onOutage == OnOutage.RUN && failure.isOutage();
     }
 
     /**

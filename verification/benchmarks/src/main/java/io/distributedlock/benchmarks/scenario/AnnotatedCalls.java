@@ -29,9 +29,6 @@ record AnnotatedCalls(String name, Kind kind, int callers) implements Scenario {
         COLD
     }
 
-    /** The compiler needs more calls for an application than for an engine alone. */
-    private static final int WARM_UPS = 8;
-
     @Override
     public String description() {
         String calls = switch (kind) {
@@ -54,7 +51,7 @@ record AnnotatedCalls(String name, Kind kind, int callers) implements Scenario {
             double seconds = bench.options().seconds();
             return rows(
                     bench,
-                    WARM_UPS,
+                    Rounds.WARM_UPS,
                     libraries.map(library -> new Turn(library, () -> call(shop.payments(library), orders, seconds))));
         }
     }

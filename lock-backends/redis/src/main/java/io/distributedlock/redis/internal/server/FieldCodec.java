@@ -38,6 +38,6 @@ public final class FieldCodec {
         if (duration.compareTo(LONGEST) > 0) {
             return LONGEST.toMillis();
         }
-        return duration.plusNanos(999_999).toMillis();
+        return Math.ceilDiv(duration.toNanos(), 1_000_000);
     }
 }

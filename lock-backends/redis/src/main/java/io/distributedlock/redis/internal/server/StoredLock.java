@@ -3,6 +3,7 @@ package io.distributedlock.redis.internal.server;
 import io.distributedlock.HolderInfo;
 import io.distributedlock.LockInfo;
 import io.distributedlock.LockMode;
+import io.distributedlock.internal.Memo;
 import io.distributedlock.internal.store.LaterVersionException;
 import io.distributedlock.internal.store.Place;
 import io.distributedlock.spi.LockClaim;
@@ -33,12 +34,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoredLock {
 
+    private static final Memo<HolderInfo, String> IN_THREE_WORDS =
+            new Memo<>(info -> String.join("& ", info.encoded().split("&", 3)));
+
     private StoredLock() {}
 
     /** Returns the kind and holder info of a claim in format 1. */
     public static String info(LockClaim claim) {
-        String[] holderInfo = claim.info().encoded().split("&", 3);
-        return new Place(claim.mode(), claim.permits()).kind() + ' ' + String.join("& ", holderInfo);
+
+        return new Place(claim.mode(), claim.permits()).kind() + ' ' + IN_THREE_WORDS.get(claim.info());
     }
 
     /** @param reply the reply of the inspect script: the holders, then each waiter and its arrival time */
