@@ -6,7 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.distributedlock.LockRequest;
 import io.distributedlock.engine.LockEngine;
+import io.distributedlock.internal.DaemonThreads;
+import io.distributedlock.internal.Environment;
 import io.distributedlock.redis.internal.connection.RedisAddress;
+import io.distributedlock.simulation.SimulatedCpu;
 import io.distributedlock.spi.LockClaim;
 import io.distributedlock.spi.LockGrant;
 import io.distributedlock.spi.Renewal;
@@ -95,6 +98,34 @@ class RedisClusterTests extends ClosingTests {
             assertThat(two.release(second, Duration.ZERO).join()).isTrue();
         }
         assertThat(redis.stored.leftovers()).isEmpty();
+    }
+
+    @Test
+    void silentShardHoldsBackNoClaimOfAnotherInACpuShortage() {
+        SimulatedCpu cpu = new SimulatedCpu(System::nanoTime);
+        RedisLockBackend backend = closedAfterTheTest(RedisLockBackend.clusterBuilder(redis.masters())
+                .namespace(redis.namespace)
+                .build(
+                        DaemonThreads.timer("test-timer"),
+                        Environment.withClocks(System::nanoTime, System::currentTimeMillis, cpu)));
+        List<String> names = names();
+        held(backend::acquire, claim(names.get(0), LONG, LONG));
+        int silent = placeOf(redis.serverOf(names.get(0)));
+        cpu.reportShortage(LONG);
+        CLUSTER.pause(silent);
+        try {
+            await().until(() -> {
+                var _ = backend.acquire(claim(names.get(0), LONG, LONG));
+                return backend.isQueued(names.get(0));
+            });
+
+            var healthy = backend.acquire(claim(names.get(1), LONG, LONG));
+
+            assertThat(backend.isQueued(names.get(1))).isFalse();
+            assertThat(healthy).succeedsWithin(FAILOVER);
+        } finally {
+            CLUSTER.resume(silent);
+        }
     }
 
     @Test

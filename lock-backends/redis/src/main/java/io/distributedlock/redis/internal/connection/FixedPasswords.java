@@ -49,7 +49,7 @@ final class FixedPasswords {
     }
 
     /** Lettuce has no getter for it. A subclass or a proxy may connect elsewhere. */
-    private static @Nullable RedisURI uriOf(RedisClient client) {
+    static @Nullable RedisURI uriOf(RedisClient client) {
         try {
             Field field = RedisClient.class.getDeclaredField("redisURI");
             return client.getClass() == RedisClient.class && field.trySetAccessible()
