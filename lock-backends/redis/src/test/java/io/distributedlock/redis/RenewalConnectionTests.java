@@ -4,6 +4,7 @@ import static io.distributedlock.redis.TestClaims.claim;
 import static java.time.Duration.ZERO;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -19,6 +20,7 @@ import io.lettuce.core.RedisURI;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -73,21 +75,57 @@ class RenewalConnectionTests extends AbstractRedisTests {
 
     private void useInAShortage() {
         cpu.reportShortage(LONG);
-        await().until(() -> threadThatRenews(old).startsWith(THREAD));
+        await().until(this::isRenewedWithoutSharedThread);
+    }
+
+    private boolean isRenewedWithoutSharedThread() {
+        return whileSharedThreadIsBlocked(() -> backend.renew(List.of(old))
+                .thenApply(renewals -> renewals.getFirst() instanceof Renewal.Renewed)
+                .completeOnTimeout(false, 300, MILLISECONDS)
+                .join());
+    }
+
+    private <T> T whileSharedThreadIsBlocked(Supplier<T> action) {
+        CompletableFuture<Boolean> isBlocked = new CompletableFuture<>();
+        CompletableFuture<Boolean> runsAgain = new CompletableFuture<>();
+        Thread test = Thread.currentThread();
+        var _ = backend.inspect("a").thenRun(() -> {
+            isBlocked.complete(true);
+            if (!Thread.currentThread().equals(test)) {
+                runsAgain.join();
+            }
+        });
+        try {
+            assertThat(isBlocked).succeedsWithin(TIMEOUT);
+            return action.get();
+        } finally {
+            runsAgain.complete(true);
+        }
     }
 
     @Test
     void leaseIsRenewedWhileTheSharedThreadDoesNotRun() {
+        cpu.reportShortage(LONG);
+
+        await().until(this::isRenewedWithoutSharedThread);
+    }
+
+    @Test
+    void sharedConnectionRenewsWhileTheOtherIsSilent() {
         useInAShortage();
         CompletableFuture<Boolean> isBlocked = new CompletableFuture<>();
         CompletableFuture<Boolean> runsAgain = new CompletableFuture<>();
-        var _ = backend.inspect("a").thenRun(() -> {
-            isBlocked.complete(true);
-            runsAgain.join();
-        });
-
         try {
-            assertThat(isBlocked).succeedsWithin(TIMEOUT);
+            whileSharedThreadIsBlocked(() -> {
+                var _ = backend.renew(List.of(old)).thenRun(() -> {
+                    isBlocked.complete(true);
+                    if (Thread.currentThread().getName().startsWith(THREAD)) {
+                        runsAgain.join();
+                    }
+                });
+                return isBlocked.join();
+            });
+
             assertThat(backend.renew(List.of(old)).thenApply(List::getFirst))
                     .succeedsWithin(TIMEOUT)
                     .isInstanceOf(Renewal.Renewed.class);
@@ -133,7 +171,7 @@ class RenewalConnectionTests extends AbstractRedisTests {
 
         cpu.reportShortage(ZERO);
 
-        assertThat(threadThatRenews(old)).startsWith("lettuce-");
+        assertThat(isRenewedWithoutSharedThread()).isFalse();
     }
 
     @Test

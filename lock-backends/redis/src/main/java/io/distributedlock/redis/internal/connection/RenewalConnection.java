@@ -18,16 +18,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A second connection with a thread of its own, which carries renewals while this JVM is short of CPU time (ADR 0041).
- * It can only confirm leases. Every other outcome comes from the shared connection, and so does every reclaim.
+ * Each renewal also takes the shared connection, because this one can only confirm leases, and may have died while
+ * idle.
  */
 public final class RenewalConnection implements ScriptExecutor, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(RenewalConnection.class);
 
     private static final Duration BETWEEN_ATTEMPTS = Duration.ofMinutes(1);
-
-    /** Without a reply in this time, it may have been dropped while idle, so a renewal takes both connections. */
-    private static final Duration TRUSTED = Duration.ofSeconds(10);
 
     private static final String[] NONE = {};
 
@@ -41,7 +39,7 @@ public final class RenewalConnection implements ScriptExecutor, AutoCloseable {
     private final AtomicReference<@Nullable RedisClient> client = new AtomicReference<>();
 
     private volatile @Nullable Line line;
-    private volatile long replied;
+
     private volatile boolean closed;
 
     /** Creates an instance without connecting. */
@@ -50,7 +48,6 @@ public final class RenewalConnection implements ScriptExecutor, AutoCloseable {
         this.provider = provider;
         this.timing = timing;
         this.attempted = new AtomicLong(timing.nanoTime() - BETWEEN_ATTEMPTS.toNanos());
-        this.replied = timing.nanoTime() - TRUSTED.toNanos();
     }
 
     /** Starts to connect if necessary. During a shortage, that would take longer than a lease. */
@@ -79,9 +76,11 @@ public final class RenewalConnection implements ScriptExecutor, AutoCloseable {
             String server = identity(send(made, Script.IDENTIFY, NONE, NONE));
             if (!server.isEmpty()
                     && server.equals(identity(shared.eval(RedisTimeouts.REPLY, Script.IDENTIFY, NONE, () -> NONE)))) {
-                RedisClient kept = own;
-                beside.onDisconnect(() -> shutDown(kept));
+                Line former = line;
                 line = made;
+                if (former == null || !former.beside.equals(beside)) {
+                    beside.onDisconnect(this::shutDownIfUnusable);
+                }
             }
         } catch (RuntimeException | ExecutionException | TimeoutException | InterruptedException e) {
             log.debug("Renewals have no connection of their own: {}", Causes.reasons(e));
@@ -99,7 +98,17 @@ public final class RenewalConnection implements ScriptExecutor, AutoCloseable {
 
     private static void shutDown(@Nullable RedisClient unused) {
         if (unused != null) {
-            unused.shutdownAsync(0, RedisTimeouts.SHUTDOWN.toMillis(), TimeUnit.MILLISECONDS);
+            long millis = RedisTimeouts.SHUTDOWN.toMillis();
+            unused.shutdownAsync(0, millis, TimeUnit.MILLISECONDS);
+            unused.getResources()
+                    .shutdown(0, millis, TimeUnit.MILLISECONDS); // they own nothing, but would warn of a leak
+        }
+    }
+
+    private void shutDownIfUnusable() {
+        Line known = line;
+        if (known != null && !known.beside.isOpen()) {
+            shutDown(client.get());
         }
     }
 
@@ -116,18 +125,14 @@ public final class RenewalConnection implements ScriptExecutor, AutoCloseable {
             return shared.eval(silenceTimeout, script, keys, arguments);
         }
         String[] sent = arguments.get(); // once, because the lease counts from this call
-        Supplier<CompletableFuture<T>> onShared = () -> shared.eval(silenceTimeout, script, keys, () -> sent);
-        CompletableFuture<T> first = timing.nanoTime() - replied < TRUSTED.toNanos() ? null : onShared.get();
-        CompletableFuture<T> second = RenewalConnection.<T>send(own, script, keys, sent)
-                .handle((flags, _) -> {
-                    if (flags instanceof String text && text.matches("1+") && own.equals(usable())) {
-                        replied = timing.nanoTime();
-                        return CompletableFuture.completedFuture(flags);
-                    }
-                    return first == null ? onShared.get() : first;
-                })
-                .thenCompose(reply -> reply);
-        return first == null ? second : first.applyToEither(second, flags -> flags);
+        CompletableFuture<T> reply =
+                shared.<T>eval(silenceTimeout, script, keys, () -> sent).copy();
+        RenewalConnection.<T>send(own, script, keys, sent).thenAccept(flags -> {
+            if (flags instanceof String text && text.matches("1+") && own.equals(usable())) {
+                reply.complete(flags);
+            }
+        });
+        return reply;
     }
 
     private static <T> CompletableFuture<T> send(Line line, Script script, String[] keys, String[] arguments) {
@@ -153,6 +158,7 @@ public final class RenewalConnection implements ScriptExecutor, AutoCloseable {
         RedisClient own = client.get();
         if (own != null) {
             LazyClient.shutDown(own);
+            shutDown(own);
         }
     }
 }
