@@ -20,10 +20,10 @@ import reactor.core.publisher.Mono;
 /** A Spring Boot application with the same payments for both libraries, each with its defaults. */
 public final class Shop implements AutoCloseable {
 
-    /** The names of the two libraries in a table. */
+    /** This library's name in a table. */
     public static final String OURS = "ours-redis";
 
-    /** See {@link #OURS}. */
+    /** The peer's name in a table. */
     public static final String REDISSON = "redisson";
 
     /** How long the first calls of a JVM are counted. */
@@ -93,7 +93,10 @@ public final class Shop implements AutoCloseable {
         public void pay(long order) {
             RLock lock = client.getLock("order:" + order);
             lock.lock();
-            lock.unlock();
+            try { // as empty as the annotated method
+            } finally {
+                lock.unlock();
+            }
         }
 
         /** The order also stands for the thread that owns the lock. */

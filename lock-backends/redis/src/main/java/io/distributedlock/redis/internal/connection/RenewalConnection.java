@@ -100,8 +100,8 @@ public final class RenewalConnection implements ScriptExecutor, AutoCloseable {
         if (unused != null) {
             long millis = RedisTimeouts.SHUTDOWN.toMillis();
             unused.shutdownAsync(0, millis, TimeUnit.MILLISECONDS);
-            unused.getResources()
-                    .shutdown(0, millis, TimeUnit.MILLISECONDS); // they own nothing, but would warn of a leak
+            // Its resources own nothing, but would warn of a leak.
+            unused.getResources().shutdown(0, millis, TimeUnit.MILLISECONDS);
         }
     }
 
