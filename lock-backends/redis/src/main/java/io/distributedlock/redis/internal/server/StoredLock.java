@@ -3,7 +3,6 @@ package io.distributedlock.redis.internal.server;
 import io.distributedlock.HolderInfo;
 import io.distributedlock.LockInfo;
 import io.distributedlock.LockMode;
-import io.distributedlock.internal.Memo;
 import io.distributedlock.internal.store.LaterVersionException;
 import io.distributedlock.internal.store.Place;
 import io.distributedlock.spi.LockClaim;

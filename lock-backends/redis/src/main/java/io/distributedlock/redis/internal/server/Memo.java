@@ -1,10 +1,10 @@
-package io.distributedlock.internal;
+package io.distributedlock.redis.internal.server;
 
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Remembers recent results of a pure function, without a lock. A result replaces another with a similar hash code. */
-public final class Memo<K, V> {
+final class Memo<K, V> {
 
     private record Entry<K, V>(K key, V value) {}
 
@@ -14,11 +14,11 @@ public final class Memo<K, V> {
 
     private final Function<K, V> function;
 
-    public Memo(Function<K, V> function) {
+    Memo(Function<K, V> function) {
         this.function = function;
     }
 
-    public V get(K key) {
+    V get(K key) {
         int slot = Math.floorMod(key.hashCode(), entries.length);
         Entry<K, V> entry = entries[slot];
         if (entry == null || !entry.key.equals(key)) {
