@@ -47,11 +47,13 @@ class StarvedInstanceTests {
             RedisCommands<String, String> server = client.connect().sync();
             starved.awaitLine("READY"::equals, TIMEOUT);
             List<String> connections = connections(server);
+            List<String> loads = scriptLoads(server);
 
             starved.say("start");
             starved.awaitLine("DONE"::equals, TIMEOUT);
 
-            assertThat(connections(server)).isEqualTo(connections);
+            assertThat(connections(server)).containsAll(connections);
+            assertThat(scriptLoads(server)).isNotEmpty().isEqualTo(loads);
             assertThat(starved.lines())
                     .doesNotContain("RAN")
                     .noneMatch(line -> line.contains("has been failing"))
@@ -60,6 +62,14 @@ class StarvedInstanceTests {
                     .anyMatch(line -> line.matches("THREW prices .*LockNotAcquiredException.*"))
                     .anyMatch(line -> line.matches(".*WARN.*This JVM is short of CPU time.*"));
         }
+    }
+
+    /** A replacement of a connection loads the scripts. The connection for renewals, which may be new, does not. */
+    private static List<String> scriptLoads(RedisCommands<String, String> server) {
+        return server.info("commandstats")
+                .lines()
+                .filter(line -> line.startsWith("cmdstat_script"))
+                .toList();
     }
 
     private static List<String> connections(RedisCommands<String, String> server) {
