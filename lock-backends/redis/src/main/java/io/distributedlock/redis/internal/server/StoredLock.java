@@ -40,7 +40,6 @@ public final class StoredLock {
 
     /** Returns the kind and holder info of a claim in format 1. */
     public static String info(LockClaim claim) {
-
         return new Place(claim.mode(), claim.permits()).kind() + ' ' + IN_THREE_WORDS.get(claim.info());
     }
 
