@@ -51,7 +51,6 @@ class RenewalConnectionTests extends AbstractRedisTests {
                 .build(
                         DaemonThreads.timer("test-timer"),
                         Environment.withClocks(System::nanoTime, System::currentTimeMillis, cpu)));
-        held(backend::acquire, claim("first", LONG, ZERO));
         recent = held(backend::acquire, claim("a", LONG, ZERO));
         old = new LockGrant(
                 recent.claim(),

@@ -4,6 +4,7 @@ import io.distributedlock.Lease;
 import io.distributedlock.ReleaseOutcome;
 import io.distributedlock.internal.BatchScope;
 import io.distributedlock.internal.Blocking;
+import io.distributedlock.internal.store.Requests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -80,10 +81,6 @@ public final class GroupRelease {
     }
 
     private static CompletableFuture<ReleaseOutcome> send(Lease lease) {
-        try {
-            return lease.releaseAsync().toCompletableFuture();
-        } catch (RuntimeException e) {
-            return CompletableFuture.failedFuture(e);
-        }
+        return Requests.send(() -> lease.releaseAsync().toCompletableFuture());
     }
 }

@@ -147,7 +147,7 @@ public final class LockedMethod {
 
     /** Whether the library enters a fence, in the method's transaction. */
     public boolean isFencedInTransaction() {
-        return isFenced() && CorrectnessValidator.isInTransaction(common);
+        return isFenced() && fencing == Fencing.TRANSACTION;
     }
 
     /** Whether the method must enter a fence itself. */
