@@ -11,11 +11,14 @@ const MAX_INSTANCES = 12;
 export function controls(post, model) {
   const form = $('controls');
   const { who, store, kind, fence } = form.elements;
-  const staying = () => [...model.instances.values()].filter(({ is }) => is !== 'leaving').map(({ id }) => id).sort();
+  const removed = new WeakSet();                                   // so that the next click removes the next instance
+  const staying = () => [...model.instances.values()].filter(one => one.is !== 'leaving' && !removed.has(one)).map(({ id }) => id).sort();
   const disturb = (action, id = who.value || 'holder') => post(`/instances/${id}/${action}`);
 
   form.addEventListener('submit', event => event.preventDefault());
-  form.addEventListener('click', ({ target }) => target.dataset.do && target.ariaDisabled !== 'true' && disturb(target.dataset.do));
+  form.addEventListener('click', ({ target, detail: clicks }) => {
+    if (target.dataset.do && target.ariaDisabled !== 'true' && clicks < 2) disturb(target.dataset.do);
+  });
   form.addEventListener('change', ({ target }) => {
     if (target === who) update();
     else post('/settings', { [target.name]: target.type === 'checkbox' ? target.checked : target.value });
@@ -24,7 +27,7 @@ export function controls(post, model) {
   $('fewer').addEventListener('click', () => {
     if (staying().length < 2) return;
     const id = staying().at(-1);
-    model.instances.get(id).is = 'leaving';                        // so that the next click removes the next instance
+    removed.add(model.instances.get(id));
     post(`/instances/${id}/stop`);
   });
 

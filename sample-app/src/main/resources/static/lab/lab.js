@@ -12,6 +12,7 @@ const $ = id => document.getElementById(id);
 const still = matchMedia('(prefers-reduced-motion: reduce)');
 const TRY = STEPS.length;                                          // the step after the story: the visitor's turn
 const MAX_LOG = 40;
+const MAX_LOG_AGE = 1500;                                          // in events; the server replays more (EventStream)
 const HEADLINE_TIME = 9000;                                        // ms after which a headline is out of date
 const ICONS = { stop: 'M5 3v10M11 3v10', run: 'M5 3l8 5-8 5z', again: 'M3.5 8a4.5 4.5 0 1 0 1.5-3.4M5 1.8v3h3' };
 const model = new Model();
@@ -27,10 +28,8 @@ function begin(next) {
 }
 
 function onEvent(event) {
-  if (event.type === 'connected') {
-    begin(live);
-    return headline(...yourTurn(model.settings));
-  }
+  if (event.type === 'connected') return begin(live);
+  if (event.type === 'replayed') return headline(...yourTurn(model.settings));
   if (event.type === 'disconnected') return headline('The sample does not reply.', 'The picture stands still until it is back.');
   if (event.type === 'visitors') return write($('visitors'), event.count > 1 ? ` · ${event.count} visitors` : '');
   const before = model.settings;
@@ -38,13 +37,13 @@ function onEvent(event) {
   if (event.type === 'settings' || event.type === 'instance') changed = true;
   if (source !== live) return;
   if (event.type === 'release' && event.holder === newHolder) headlineUntil = event.at;
-  const words = event.type !== 'settings' ? describe(event, model)
-    : describeChange({ ...event, storeReplies: true, ...before }, event);
+  while (model.count - $('log').lastChild?.count > MAX_LOG_AGE) $('log').lastChild.remove();
+  const words = event.type === 'settings' ? describeChange(before, event) : describe(event, model);
   if (!words) return;
   log(words, event);
-  if (words.weight < 2 || event.at < model.since) return;
+  if (words.weight < 2) return;
   headline(words.what, words.why);
-  if (event.type !== 'settings') headlineUntil = event.at + HEADLINE_TIME;
+  headlineUntil = event.at + HEADLINE_TIME;
   if (event.type === 'grant') newHolder = event.holder;
 }
 
@@ -53,6 +52,7 @@ function log({ tone, what, why }, { at }) {
   const entry = $('log').firstChild;
   entry.className = tone;
   entry.dataset.at = at;
+  entry.count = model.count;
   entry.firstChild.textContent = what;
   entry.lastChild.textContent = why;
   $('log').children[MAX_LOG]?.remove();
@@ -67,6 +67,7 @@ function headline(title, text) {
 
 /** Shows a step of the story, or lets the visitor play. */
 function go(to) {
+  const focused = document.activeElement;
   step = Math.max(0, Math.min(TRY, to));
   playing = step === TRY || !still.matches;
   history.replaceState(null, '', step < TRY ? `#${step + 1}` : '#try');
@@ -83,6 +84,7 @@ function go(to) {
   $('lab').hidden = isCode;
   $('instances').inert = step < TRY;
   buttons();
+  if (!focused.checkVisibility() || focused.closest('[inert]')) $(step < TRY ? 'next' : 'play').focus();
 }
 
 function tell({ to, title, text }, from) {
@@ -104,7 +106,6 @@ function buttons() {
   $('play').querySelector('span').textContent = label;
   $('play').hidden = Boolean(STEPS[step]?.isCode) || still.matches && step < TRY;
   $('back').hidden = step === 0;
-  if (step === TRY && document.activeElement === $('next')) $('play').focus();
   $('next').hidden = step === TRY;
   $('next').textContent = step === TRY - 1 ? 'Try it with real processes' : 'Continue';
 }

@@ -1,6 +1,6 @@
 // Receives the events of the server's real instances, and buffers them until the page shows them.
 
-const MAX_WAITING = 3000;
+const MAX_WAITING = 5000;                                                 // more than the history that the server replays
 const RETRY = 3000;
 
 export class Live {
@@ -9,6 +9,7 @@ export class Live {
   #events = [];
   #stream;
   #isDisconnected = false;
+  #isReplaying = false;
 
   constructor(onEvent) { this.#onEvent = onEvent; }
 
@@ -17,13 +18,23 @@ export class Live {
     if (this.#stream) return;
     const stream = this.#stream = new EventSource('/lab/events');
     this.now = 0;
-    stream.onopen = () => { this.#isDisconnected = false; this.#events = [{ type: 'connected' }]; };
+    stream.onopen = () => {
+      this.#isDisconnected = false;
+      this.#isReplaying = true;
+      this.#events = [{ type: 'connected' }];
+    };
     stream.onmessage = ({ data }) => {
-      this.#events.push(JSON.parse(data));
+      const event = JSON.parse(data);
+      this.#events.push(event);
+      if (this.#isReplaying && event.type === 'visitors') {
+        this.#isReplaying = false;
+        this.#events.push({ type: 'replayed' });
+      }
       if (this.#events.length > MAX_WAITING) this.disconnect();           // playback was paused for too long
     };
     stream.onerror = () => {
       this.#isDisconnected = true;
+      this.#isReplaying = false;
       this.#events.push({ type: 'disconnected' });
       if (stream.readyState === EventSource.CLOSED) setTimeout(() => this.#stream === stream && (this.disconnect(), this.connect()), RETRY);
     };
@@ -38,6 +49,7 @@ export class Live {
   /** Delivers the buffered events. Called for each frame, unless the visitor has paused playback. */
   advance(time) {
     this.connect();
+    if (this.#isReplaying) return;                                      // the past appears at once
     if (!this.#isDisconnected) this.now = Math.max(time, this.#events.at(-1)?.at ?? 0);
     this.#events.splice(0).forEach(this.#onEvent);
   }

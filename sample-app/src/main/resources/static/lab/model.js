@@ -1,23 +1,27 @@
 // The state built from the events: instances, claims and writes, for the timeline and the log.
 
+/** How long ended things stay, in ms: longer than the widest timeline shows. */
+const KEPT = 30000;
+
 export class Model {
   constructor() { this.reset(); }
 
   reset() {
     this.instances = new Map();   // id → { id, is, periods: [{ is, from, to }] }
-    this.claims = new Map();      // holder → { holder, instance, mode, from, granted, token, until, work, renewals, failures, after, to, end }
+    this.claims = new Map();      // holder → { holder, instance, mode, from, granted, token, until, work, fenced, renewals, failures, after, isAbsent, to, end }
     this.writes = [];
     this.settings = {};
-    this.fencedSince = undefined;
+    this.fences = [];             // [{ from, to }]: when the fence was on
     this.seen = 0;                // the latest token
     this.stock = undefined;
-    this.since = undefined;       // the time of the first event; events with an earlier time are replayed history
+    this.count = 0;               // the number of events
   }
 
   apply(event) {
     const { type, at, instance: id, holder } = event;
+    this.#prune(at - KEPT);
     const claim = this.claims.get(holder);
-    this.since ??= at;
+    this.count++;
     if (type === 'settings') this.#settings(event);
     else if (type === 'instance') this.#instance(event);
     else if (type === 'claim') this.#claim(event);
@@ -30,9 +34,10 @@ export class Model {
   }
 
   #settings(event) {
-    const since = this.settings.kind ? event.at : 0;             // the first settings also apply to the history
+    const wasFenced = this.fenced;
     this.settings = event;
-    this.fencedSince = this.fenced ? this.fencedSince ?? since : undefined;
+    if (this.fenced && !wasFenced) this.fences.push({ from: event.at });
+    if (wasFenced && !this.fenced) this.fences.at(-1).to = event.at;
   }
 
   #claim({ at, instance, holder, mode }) {
@@ -41,7 +46,7 @@ export class Model {
   }
 
   #grant(claim, { at, token, until, after, how, work = claim.mode === 'SHARED' ? 'reads' : 'sells' }) {
-    Object.assign(claim, { granted: at, token, until, after, work });
+    Object.assign(claim, { granted: at, token, until, after, work, fenced: this.fenced });
     const before = this.claims.get(after);
     if (before && how === 'expiry') before.until = Math.min(before.until, at);      // only the store knows exactly when
   }
@@ -61,6 +66,8 @@ export class Model {
     const known = this.instances.get(id) ?? { id, periods: [] };
     const open = known.periods.at(-1);
     if (open) open.to ??= at;
+    const claim = this.current(id);
+    if (claim && claim.granted === undefined) claim.isAbsent = /stalled|crashed|cut/.test(is);
     if (is === 'crashed' || is === 'gone') this.#end(id, at, is);
     if (is === 'gone') return void this.instances.delete(id);
     if (is !== 'up') known.periods.push({ is, from: at });
@@ -85,11 +92,20 @@ export class Model {
       granted === undefined && !to && this.instances.get(instance)?.is === 'up');
   }
 
-  prune(before) {
+  /** The claim that all waiters wait for, although it has no grant: the first in the queue, whose instance is absent. */
+  blocker(now) {
+    const [next] = this.waiting(), claims = [...this.claims.values()];
+    if (!next || this.holders(now).length) return;
+    const ahead = claims.slice(claims.findLastIndex(claim => claim.token) + 1, claims.indexOf(next));
+    return ahead.find(({ isAbsent, end = 'crashed' }) => isAbsent && end === 'crashed');
+  }
+
+  #prune(before) {
     for (const [holder, claim] of this.claims) {
       if (claim.to && Math.max(claim.to, this.storeEnd(claim)) < before) this.claims.delete(holder);
     }
     for (const { periods } of this.instances.values()) while (periods[0]?.to < before) periods.shift();
     while (this.writes[0]?.at < before) this.writes.shift();
+    while (this.fences[0]?.to < before) this.fences.shift();
   }
 }

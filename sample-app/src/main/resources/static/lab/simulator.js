@@ -14,7 +14,7 @@ export class Simulator {
   #seen = 0;
   #stock = 9;
   #settings = { kind: 'NONE', permits: 2, store: 'redis', stores: ['redis'], storeReplies: true, fence: false,
-    hasLease: false, planned: '', lease: LEASE, canStall: true };
+    hasLease: false, hasTokens: false, planned: '', lease: LEASE, canStall: true };
 
   /** `script`: [time in ms, method, …arguments]. */
   constructor(onEvent, script) {

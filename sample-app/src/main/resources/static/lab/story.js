@@ -29,5 +29,5 @@ export const SCRIPT = [
   [11800, 'change', { kind: 'EXCLUSIVE' }], [12300, 'work', 'A', 3200], [13100, 'work', 'B', 3200],
   [19500, 'change', { hasLease: true }], [20000, 'work', 'A', 99000], [21500, 'work', 'B', 2400], [22600, 'crash', 'A'],
   ...pausedHolder(28400),
-  [37500, 'change', { fence: true }], ...pausedHolder(37400),
+  [37500, 'change', { fence: true, hasTokens: true }], ...pausedHolder(37400),
 ];

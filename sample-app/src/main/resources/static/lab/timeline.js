@@ -27,13 +27,13 @@ export class Timeline {
     this.past = now - this.present / this.perMs;
     this.rows = Object.fromEntries([...this.stage.querySelectorAll('[data-row]')].map(({ dataset, offsetTop: top, offsetHeight: h }) =>
       [dataset.row, { top, h, y: top + h / 2, bar: Math.min(36, h * .64) }]));
-    model.prune(this.past - 2000);
     const claims = [...model.claims.values()].filter(claim => this.rows[claim.instance] && model.instances.has(claim.instance));
     const grants = claims.filter(claim => claim.token);
 
     pen.clear();
     for (const instance of model.instances.values()) if (this.rows[instance.id]) this.#life(instance);
     for (const grant of grants) this.#handOff(grant);
+    this.#fence();
     for (const write of model.writes) this.#fall(write);
     for (const claim of claims) this.#claim(claim);
     this.#store(grants);
@@ -103,7 +103,7 @@ export class Timeline {
     }
 
     let left = Math.max(start, 0) + 5;
-    if (this.model.fenced && paused - left > 14) left += this.#token(claim.token, left, y, colour, size) + 8;
+    if ((this.model.settings.hasTokens ?? true) && paused - left > 14) left += this.#token(claim.token, left, y, colour, size) + 8;
     says('card', work, left - 5, paused);
     for (const x of renewals.map(at => this.x(at))) if (x > Math.max(start, 0)) pen.line('card', 2, x, y - h / 2 + 2, x, y - h * .28);
     for (const at of claim.failures) pen.cross('bad', this.x(at), y - h / 2 - 6, 3);
@@ -144,15 +144,26 @@ export class Timeline {
     }
   }
 
+  /** The fence, wherever it was on. A write meets the fence of its grant, which may have been turned on or off since. */
+  #fence() {
+    const { pen, model: { fences, writes }, rows: { stock: { top, h } } } = this;
+    const y = top + h * FENCE;
+    const line = (x1, x2) => pen.line('quiet', 1.5, x1, y, x2, y, { dash: [1, 5] });
+    for (const { from, to } of fences) {
+      const x1 = Math.max(0, this.x(from)), x2 = this.x(to ?? this.now);
+      if (x2 > x1) line(x1, x2);
+      if (to === undefined || x2 - x1 > 42) pen.text('quiet', 'fence', Math.min(x1 + 6, this.present - 36), y - 14, { size: 12 });
+    }
+    for (const { at, outcome } of writes) {
+      if (outcome === 'refused') line(this.x(at) - 20, Math.min(this.present, this.x(at) + 20));
+      if (outcome === 'clash') pen.bar('card', this.x(at) - 20, Math.min(this.present, this.x(at) + 20), y, 6);
+    }
+  }
+
   /** Labels each write with its effect on the stock, if there is room. */
   #stock() {
-    const { pen, model: { fenced, fencedSince, writes }, rows: { stock: { top, h } } } = this;
+    const { pen, model: { writes }, rows: { stock: { top, h } } } = this;
     const fence = top + h * FENCE, ground = top + h * GROUND;
-    if (fenced) {
-      const from = Math.max(0, this.x(fencedSince));               // earlier writes passed no fence
-      pen.line('quiet', 1.5, from, fence, this.present, fence, { dash: [1, 5] });
-      pen.text('quiet', 'fence', Math.min(from + 6, this.present - 36), fence - 14, { size: 12 });
-    }
     let free = 0;                                                  // where the last warning ends
     for (const [i, { at, token, before, stock, outcome }] of writes.entries()) {
       const x = this.x(at);

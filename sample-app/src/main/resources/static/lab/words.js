@@ -16,8 +16,11 @@ const KINDS = {
   SEMAPHORE: ['Two at a time.', 'The lock has two permits. A third instance waits for one of them. Here, all only read.'],
 };
 
+const silent = name => [`${name} does not reply.`, 'No instance gets the lock, and none works without it. This page will say when the store is back.'];
+
 /** The headline when there is no recent event. */
-export function yourTurn({ kind = 'EXCLUSIVE', fence = true }) {
+export function yourTurn({ kind = 'EXCLUSIVE', fence = true, store, storeReplies = true }) {
+  if (!storeReplies) return silent(STORES[store].name);
   if (/NONE|SEMAPHORE/.test(kind)) return KINDS[kind];
   return ['Your turn.', `These are real processes that take real locks. Pause the holder. Then turn the fence ${fence ? 'off' : 'on'}, and pause it again.`];
 }
@@ -56,9 +59,19 @@ function describeGrant({ instance, token, after, how }, model, { mode }) {
   return say('hold', `${instance} gets the lock${mode === 'SHARED' ? ' to read' : ''}, with token ${token}.`, why, before && how === 'expiry' ? 2 : 1);
 }
 
-function describeWrite({ at, instance, token, seen, outcome, before, stock }, model, claim) {
-  if (outcome === 'refused') return say('bad', `The stock refuses ${instance}.`, `It has seen token ${seen}, and ${token} is older. So no sale is lost.`, 2);
-  if (outcome === 'clash' && token) return say('bad', `${instance} overwrites newer sales.`, `The stock goes from ${before} to ${stock}. Token ${token} is older than ${seen}, but the fence is off.`, 2);
+function describeWrite({ at, instance, token, seen, outcome, ofEarlierStore, before, stock }, model, claim) {
+  const stale = ofEarlierStore ? `Token ${token} is from before the change of store` : `Token ${token} is older than ${seen}`;
+  if (outcome === 'refused') {
+    const fence = model.fenced ? '' : `, and the fence was on when ${instance} got the lock`;
+    return say('bad', `The stock refuses ${instance}.`, `${stale}${fence}. So no sale is lost.`, 2);
+  }
+  if (outcome === 'clash' && token) {
+    const fence = model.fenced ? `was off when ${instance} got the lock` : 'is off';
+    return say('bad', `${instance} overwrites newer sales.`, `The stock goes from ${before} to ${stock}. ${stale}, but the fence ${fence}.`, 2);
+  }
+  if (outcome === 'accepted' && token && model.storeEnd(claim) < at) {
+    return say('stale', `${instance} writes without the lock.`, `Its lease has ended, but the stock has seen no newer token than ${token}. So the write is accepted.`, 2);
+  }
   if (outcome === 'clash') return say('bad', 'A sale is lost.', `${instance} has overwritten what another instance wrote a moment ago.`, 2);
   if (outcome === 'read' && model.storeEnd(claim) < at) {
     return say('bad', `${instance} reads without the lock.`, 'Its lease has ended while it was paused. A fence refuses only writes.', 2);
@@ -83,6 +96,8 @@ function describeInstance({ at, instance: id, is }, model) {
   if (model.settings.kind === 'NONE') return say(tone, `${id} ${what}`, 'There is no lock, so the others go on as before.', 2);
   const holders = model.holders(at);
   const held = holders.find(({ instance }) => instance === id);
+  const isQueued = hasQueue(model) && [...model.claims.values()].findLast(({ instance }) => instance === id)?.isAbsent;
+  if (isQueued) return say(tone, `${id} ${what}`, 'It keeps its place in the queue for some seconds. If its turn comes in that time, the others wait for it.', 2);
   return say(tone, `${id} ${what}`, held ? `${holding} ${Math.max(1, Math.round((held.until - at) / 1000))} s. ${afterwards(model, holders)}` : idle, 2);
 }
 
@@ -97,20 +112,21 @@ const hasQueue = ({ settings: { store } }) => !STORES[store].hasNoQueue;
 
 /** Describes a change of the settings. */
 export function describeChange(before, now) {
+  if (!before.kind) return;                                        // the first settings are no change
   const { name, how } = STORES[now.store];
   if (before.store !== now.store) return say('wait', `The locks are in ${name} now.`, how, 2);
   if (before.storeReplies !== now.storeReplies) {
     return now.storeReplies ? say('wait', `${name} replies again.`, 'The instances take locks as before.', 2)
-      : say('bad', `${name} does not reply.`, 'No instance gets the lock, and none works without it. This page will say when the store is back.', 2);
+      : say('bad', ...silent(name), 2);
   }
   if (before.kind !== now.kind) return say('wait', ...KINDS[now.kind], 2);
   if (before.planned !== now.planned && now.planned) {
     const what = { stall: 'paused', crash: 'killed', cut: 'cut off' }[now.planned];
-    return say('wait', `The next holder will be ${what}.`, 'No running instance holds the lock at the moment.', 2);
+    return say('wait', `The next holder will be ${what}.`, 'That happens a moment after it gets the lock.', 2);
   }
   if (before.fence !== now.fence) {
-    return now.fence ? say('wait', 'The fence is on.', 'The stock refuses a token that is older than the latest it has seen.', 2)
-      : say('wait', 'The fence is off.', 'The stock accepts every write. Now pause the holder.', 2);
+    return now.fence ? say('wait', 'The fence is on.', 'From the next holder on, the stock refuses a token that is older than the latest it has seen.', 2)
+      : say('wait', 'The fence is off.', 'From the next holder on, the stock accepts every write. Now press Pause.', 2);
   }
 }
 
@@ -125,15 +141,18 @@ export function state(id, model, now) {
   if (claim.granted) return left ?? (claim.until ? 'lease has ended' : claim.work);
   const place = model.waiting().indexOf(claim);
   if (!hasQueue(model) || !model.settings.storeReplies) return 'waits';
+  const blocker = model.blocker(now);
+  if (blocker) return `waits for ${blocker.instance}`;
   return place ? `${place + 1}${['nd', 'rd'][place - 1] ?? 'th'} in queue` : 'next';
 }
 
 /** The labels for the current state of the store and the resource. */
 export function summary(model, now) {
   const ids = model.holders(now).map(claim => claim.instance).sort();
+  const blocker = hasQueue(model) && model.blocker(now);
   const key = model.settings.kind === 'NONE' ? 'no lock' : !model.settings.storeReplies ? 'does not reply' : ids.length > 3 ? `${ids.length} holders`
     : ids.length > 1 ? `${ids.join(', ')} hold it` : ids.length ? `${ids} holds the lock`
-    : 'the lock is free';
+    : blocker ? `all wait for ${blocker.instance}` : 'the lock is free';
   const { kind, hasLease = true } = model.settings;
   return { key, axis: kind !== 'NONE' && hasLease ? 'now | lease left' : 'now',
     stock: model.stock === undefined ? '' : `stock: ${model.stock}`, seen: model.fenced && model.seen ? `latest token: ${model.seen}` : '' };

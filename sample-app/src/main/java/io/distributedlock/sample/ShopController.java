@@ -3,6 +3,7 @@ package io.distributedlock.sample;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.format.annotation.DurationFormat;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
@@ -12,6 +13,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.ResponseStatusException;
 
 @RestController
 class ShopController {
@@ -21,13 +23,21 @@ class ShopController {
     private final Stock stock;
     private final Reports reports;
     private final Shop shop;
+    private final ApplicationEventPublisher events;
 
-    ShopController(Orders orders, Payments payments, Stock stock, Reports reports, Shop shop) {
+    ShopController(
+            Orders orders,
+            Payments payments,
+            Stock stock,
+            Reports reports,
+            Shop shop,
+            ApplicationEventPublisher events) {
         this.orders = orders;
         this.payments = payments;
         this.stock = stock;
         this.reports = reports;
         this.shop = shop;
+        this.events = events;
     }
 
     @GetMapping("/orders")
@@ -45,6 +55,12 @@ class ShopController {
     Receipt pay(
             @PathVariable long id,
             @RequestParam(defaultValue = "100ms") @DurationFormat(style = DurationFormat.Style.SIMPLE) Duration takes) {
+        if (takes.isNegative()) {
+            throw new ResponseStatusException(
+                    HttpStatus.BAD_REQUEST,
+                    "A payment cannot take %sms: 'takes' must be 0 or more, as in takes=20s"
+                            .formatted(takes.toMillis()));
+        }
         return payments.pay(id, takes);
     }
 
@@ -81,5 +97,6 @@ class ShopController {
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void reset() {
         shop.reset();
+        events.publishEvent(new StartedOver());
     }
 }

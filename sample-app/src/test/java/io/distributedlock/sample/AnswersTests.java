@@ -77,6 +77,14 @@ class AnswersTests {
     }
 
     @Test
+    void aNegativeDurationIsABadRequest() {
+        HttpResponse<String> response = shopper.post("/orders/4/pay?takes=-1s");
+
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body()).contains("cannot take -1000ms", "must be 0 or more");
+    }
+
+    @Test
     void openingTheShopAgainKeepsWhatHappened() throws Exception {
         shopper.post("/orders/3/pay");
 

@@ -53,7 +53,7 @@ final class LabVisitor implements AutoCloseable {
         }
     }
 
-    /** Returns the first matching event of this type since the visit began. */
+    /** Returns the first matching event of this type that the server has sent, including its history. */
     JsonNode await(String type, Predicate<JsonNode> wanted) {
         return await(0, type, wanted);
     }
@@ -70,6 +70,12 @@ final class LabVisitor implements AutoCloseable {
                                 .findFirst()
                                 .orElse(null),
                         Objects::nonNull);
+    }
+
+    List<JsonNode> all(String type) {
+        return events.stream()
+                .filter(event -> event.get("type").asString().equals(type))
+                .toList();
     }
 
     HttpResponse<String> post(String path, String body) throws IOException, InterruptedException {

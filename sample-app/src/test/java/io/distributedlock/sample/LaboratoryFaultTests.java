@@ -130,9 +130,10 @@ class LaboratoryFaultTests {
 
     @Test
     void thePageLearnsThatTheStoreIsDownAndThatItIsBack() {
+        long now = System.currentTimeMillis();
         REDIS.stop();
-        JsonNode down =
-                visitor.await("settings", event -> !event.get("storeReplies").asBoolean());
+        JsonNode down = visitor.await(
+                now, "settings", event -> !event.get("storeReplies").asBoolean());
 
         REDIS.start();
 
@@ -143,13 +144,14 @@ class LaboratoryFaultTests {
 
     @Test
     void anotherStoreIsNotDownWithTheFirst() throws Exception {
+        long now = System.currentTimeMillis();
         REDIS.stop();
-        visitor.await("settings", event -> !event.get("storeReplies").asBoolean());
+        visitor.await(now, "settings", event -> !event.get("storeReplies").asBoolean());
 
         visitor.post("/settings", "{\"store\": \"jdbc\"}");
 
-        JsonNode other =
-                visitor.await("settings", event -> event.get("store").asString().equals("jdbc"));
+        JsonNode other = visitor.await(
+                now, "settings", event -> event.get("store").asString().equals("jdbc"));
         assertThat(other.get("storeReplies").asBoolean()).isTrue();
         REDIS.start();
     }

@@ -2,68 +2,16 @@ package io.distributedlock.sample;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Browser;
-import com.microsoft.playwright.BrowserContext;
-import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.options.ReducedMotion;
-import io.distributedlock.testserver.ChromiumBinary;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The pages in a real browser, at desktop and phone widths. Saves screenshots in target/screenshots. */
-@Tag("e2e")
-class LaboratoryPageTests {
-
-    private static final int DESKTOP = 1440;
-    private static final int PHONE = 390;
-    private static final int SMALL_PHONE = 320;
-    private static final double TIMEOUT_MILLIS = 90_000;
-
-    /** The browser's console error for a response that the shop returns on purpose. */
-    private static final String SOLD_OUT = "status of 422";
-
-    @TempDir
-    private static Path data;
-
-    private static Instance sample;
-    private static Playwright playwright;
-    private static Browser browser;
-
-    private final List<String> errors = new ArrayList<>();
-
-    @BeforeAll
-    static void start() {
-        Path chromium = ChromiumBinary.onPath();
-        sample = Instance.start(data);
-        playwright = Playwright.create(
-                new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
-        browser = playwright.chromium().launch(new BrowserType.LaunchOptions().setExecutablePath(chromium));
-    }
-
-    @AfterAll
-    static void stop() {
-        playwright.close();
-        sample.close();
-    }
-
-    @AfterEach
-    void noPageHadAnError() {
-        browser.contexts().forEach(BrowserContext::close);
-        assertThat(errors).isEmpty();
-    }
+/** The pages in a real browser, at desktop and phone widths. */
+class LaboratoryPageTests extends BrowserFixture {
 
     @ParameterizedTest
     @ValueSource(ints = {DESKTOP, PHONE})
@@ -218,6 +166,51 @@ class LaboratoryPageTests {
     }
 
     @Test
+    void aPhoneShowsTheWholeTextOfEachSelect() {
+        Page page = openLaboratory(PHONE);
+
+        for (Locator select : page.locator("#controls select").all()) {
+            double shown = select.boundingBox().width;
+            select.evaluate("select => select.style.width = 'max-content'");
+            assertThat(shown).isEqualTo(select.boundingBox().width);
+        }
+    }
+
+    @Test
+    void aPhoneShowsTheAnswerBesideItsButton() {
+        Page page = open(PHONE, "shop", ReducedMotion.REDUCE);
+        see(page.locator("#stock"), "table");
+        page.locator("#order").selectOption("9");
+
+        page.getByText("Pay", new Page.GetByTextOptions().setExact(true)).click();
+
+        Locator answer = page.locator("output").first();
+        see(answer, "Paid");
+        assertThat(answer.boundingBox().y).isBetween(0.0, 900.0);
+    }
+
+    @Test
+    void theShopLinksToTheHealthEndpoint() {
+        Page page = open(DESKTOP, "shop", ReducedMotion.REDUCE);
+
+        page.route("**/favicon.ico", route -> route.fulfill());
+        page.getByText("health endpoint").click();
+
+        see(page.locator("body"), "\"status\":\"UP\"");
+    }
+
+    @Test
+    void theFocusMovesOnWhenItsControlDisappears() {
+        Page page = open(DESKTOP, "#2", ReducedMotion.REDUCE);
+        page.locator("#back").press("Enter");
+        assertThat(page.evaluate("document.activeElement.id")).isEqualTo("next");
+
+        page.locator("#steps .try").click();
+        page.locator("[data-do=stall]").press("ArrowLeft");
+        assertThat(page.evaluate("document.activeElement.id")).isEqualTo("next");
+    }
+
+    @Test
     void theKeyboardDoesAllThatTheMouseDoes() {
         Page page = open(DESKTOP, "#5", ReducedMotion.NO_PREFERENCE);
         page.keyboard().press("ArrowLeft");
@@ -243,39 +236,5 @@ class LaboratoryPageTests {
         see(page.locator("#log"), "gets the lock");
         page.evaluate("document.getElementById('log').replaceChildren()");
         return page;
-    }
-
-    private Page open(int width, String step, ReducedMotion motion) {
-        Page page = browser.newPage(
-                new Browser.NewPageOptions().setViewportSize(width, 900).setReducedMotion(motion));
-        page.setDefaultTimeout(TIMEOUT_MILLIS);
-        page.onPageError(errors::add);
-        page.onConsoleMessage(message -> {
-            if (message.type().equals("error") && !message.text().contains(SOLD_OUT)) {
-                errors.add(message.text());
-            }
-        });
-        page.navigate("http://localhost:%d/%s".formatted(sample.port(), step));
-        return page;
-    }
-
-    private static void press(Page page, String control) {
-        page.locator("#controls")
-                .getByText(control, new Locator.GetByTextOptions().setExact(true))
-                .click();
-    }
-
-    private static void see(Locator place, String text) {
-        place.filter(new Locator.FilterOptions().setHasText(text)).waitFor();
-    }
-
-    private static void assertNoSidewaysScrolling(Page page, int width) {
-        assertThat(page.evaluate("document.documentElement.scrollWidth")).isEqualTo(width);
-    }
-
-    private static void take(Page page, String name, int width) {
-        page.screenshot(new Page.ScreenshotOptions()
-                .setFullPage(width == PHONE)
-                .setPath(Path.of("target", "screenshots", name + "-" + width + ".png")));
     }
 }

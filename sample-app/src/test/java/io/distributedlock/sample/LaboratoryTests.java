@@ -71,8 +71,9 @@ class LaboratoryTests {
                             && event.get("is").asString().equals("gone"));
         }
 
+        long now = System.currentTimeMillis();
         try (LabVisitor next = new LabVisitor(sample.port())) {
-            JsonNode settings = next.await("settings", _ -> true);
+            JsonNode settings = next.await(now, "settings", _ -> true);
             assertThat(settings.get("kind").asString()).isEqualTo("EXCLUSIVE");
             assertThat(settings.get("fence").asBoolean()).isTrue();
         }

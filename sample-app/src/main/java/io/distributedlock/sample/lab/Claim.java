@@ -9,6 +9,8 @@ final class Claim {
     final String holder;
     final LockMode mode;
     final long since;
+    /** Which choice of a store the claim belongs to, see {@link LabSettings#epoch()}. */
+    final int epoch;
 
     /** The fencing token; 0 without a lock, and before the grant. */
     long token;
@@ -26,15 +28,18 @@ final class Claim {
     boolean ended;
 
     boolean granted;
+    /** Whether the fence was on at the grant, which decides what happens to a stale write. */
+    boolean isFenced;
 
     /** Whether the lock was released in the store, and so passed on before the lease expired. */
     boolean released;
 
-    Claim(String instance, String holder, LockMode mode, long since) {
+    Claim(String instance, String holder, LockMode mode, long since, int epoch) {
         this.instance = instance;
         this.holder = holder;
         this.mode = mode;
         this.since = since;
+        this.epoch = epoch;
     }
 
     boolean isHeld(long now) {

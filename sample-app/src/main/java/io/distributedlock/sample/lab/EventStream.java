@@ -1,15 +1,13 @@
 package io.distributedlock.sample.lab;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
@@ -20,16 +18,18 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 class EventStream {
 
-    private static final long PAST_MILLIS = 20_000;
+    /** More than the page's log covers (lab.js), so that the replay also has the context of its oldest entry. */
+    private static final int MAX_RECENT = 2_000;
 
-    private record Sent(LabEvent event, String json) {}
+    /** @param subject what the event is about; a later one with the same subject replaces it */
+    private record Sent(String subject, String json) {}
 
     private final JsonMapper json;
     private final Set<Visitor> visitors = new HashSet<>();
-    private final Deque<Sent> past = new ArrayDeque<>();
-    private final Map<String, LabEvent> states = new HashMap<>();
-    private final Map<String, String> claims = new HashMap<>();
-    private @Nullable LabSettings settings;
+    private final Deque<Sent> recent = new ArrayDeque<>();
+    /** The state before the recent events: the last event about each subject, oldest first. */
+    private final SequencedMap<String, String> earlier = new LinkedHashMap<>();
+
     private long lastVisit;
     private boolean closed;
 
@@ -37,43 +37,29 @@ class EventStream {
         this.json = json;
     }
 
-    synchronized void publish(LabSettings changed) {
-        settings = changed;
-        send(json.writeValueAsString(LabEvent.settings(changed)));
-    }
-
     synchronized void publish(LabEvent event) {
-        Sent sent = new Sent(event, json.writeValueAsString(event));
-        String instance = Objects.requireNonNull(event.instance());
-        if (event.holder() == null) {
-            states.put(instance, event);
-        } else {
-            claims.put(instance, event.holder());
+        Sent sent = new Sent(event.type() + " " + event.instance(), json.writeValueAsString(event));
+        recent.add(sent);
+        if (recent.size() > MAX_RECENT) {
+            Sent oldest = recent.remove();
+            earlier.putLast(oldest.subject(), oldest.json());
         }
-        past.add(sent);
-        past.removeIf(old -> old.event().at() < event.at() - PAST_MILLIS && !isCurrent(old.event()));
         send(sent.json());
-    }
-
-    /** The state and the latest claim of an instance are kept beyond the history window. */
-    private boolean isCurrent(LabEvent event) {
-        return event.holder() == null
-                ? event.equals(states.get(event.instance()))
-                : event.holder().equals(claims.get(event.instance()));
     }
 
     private void send(String event) {
         visitors.forEach(visitor -> visitor.send(event));
     }
 
+    synchronized List<String> history() {
+        return Stream.concat(earlier.values().stream(), recent.stream().map(Sent::json))
+                .toList();
+    }
+
+    /** The first count of visitors tells the page that the history is complete. */
     synchronized SseEmitter visit() {
-        List<String> first = new ArrayList<>();
-        if (settings != null) {
-            first.add(json.writeValueAsString(LabEvent.settings(settings)));
-        }
-        past.forEach(sent -> first.add(sent.json()));
         SseEmitter emitter = new SseEmitter(0L); // no timeout
-        Visitor visitor = new Visitor(emitter, first, this::left);
+        Visitor visitor = new Visitor(emitter, history(), this::left);
         visitor.open();
         visitors.add(visitor);
         countVisitors();
@@ -99,9 +85,8 @@ class EventStream {
     }
 
     synchronized void clear() {
-        past.clear();
-        states.clear();
-        claims.clear();
+        recent.clear();
+        earlier.clear();
     }
 
     /** Closes the streams. Otherwise the server would wait for these requests to complete before it shuts down. */

@@ -5,8 +5,8 @@ import io.distributedlock.fencing.Fence;
 import io.distributedlock.fencing.FencingToken;
 import io.distributedlock.fencing.StaleTokenException;
 import java.util.Locale;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
 /** The stock that all instances sell from. A real fence in the sample's database protects it. */
@@ -16,13 +16,10 @@ final class FencedResource {
     /** The outcome of a write. */
     enum Outcome {
         ACCEPTED,
-
         /** The fence has seen a greater token. */
         REFUSED,
-
         /** The write overwrote a newer one by another instance. */
         CLASH,
-
         /** Nothing was written: the holder of a shared lock only read. */
         READ;
 
@@ -35,21 +32,17 @@ final class FencedResource {
     private static final int FULL = 999;
 
     private final Fence fence;
-    private final String sample;
+    /** The database outlasts the stock, which is in memory, and so must not apply the marks of an earlier run. */
+    private final String namespace = "laboratory-" + UUID.randomUUID();
 
-    /** The store that issued the tokens. Tokens of different stores are not comparable. */
-    private String store = "";
-
-    private long lastToken;
+    private int lastEpoch;
     private int lastNumber;
     private @Nullable String lastWriter;
     private long lastWrite;
     private int stock = FULL;
 
-    /** @param sample separates the resources of several running samples */
-    FencedResource(Fence fence, @Value("${sample.instance}") String sample) {
+    FencedResource(Fence fence) {
         this.fence = fence;
-        this.sample = sample;
     }
 
     /** The greatest token so far, as the page shows it. */
@@ -69,19 +62,18 @@ final class FencedResource {
         return stock;
     }
 
+    /** Whether the stock has seen a token of a store that was chosen after this claim's. */
+    boolean isOfEarlierStore(Claim claim) {
+        return claim.epoch < lastEpoch;
+    }
+
     /**
      * Accepts or refuses the sale of one piece.
      *
      * @param holder the id of the lease in the store
-     * @param settings which store the token comes from, and whether the fence is on
      */
-    Outcome write(Claim claim, String holder, LabSettings settings) {
-        if (!store.equals(settings.store())) {
-            store = settings.store();
-            lastToken = 0;
-            lastNumber = 0;
-        }
-        Outcome outcome = outcome(claim, holder, settings.fence());
+    Outcome write(Claim claim, String holder) {
+        Outcome outcome = outcome(claim, holder);
         if (outcome == Outcome.READ) {
             return outcome;
         }
@@ -95,13 +87,13 @@ final class FencedResource {
             lastWrite = System.currentTimeMillis();
         }
         if (outcome == Outcome.ACCEPTED && claim.token > 0) {
-            lastToken = claim.token;
+            lastEpoch = claim.epoch;
             lastNumber = claim.number;
         }
         return outcome;
     }
 
-    private Outcome outcome(Claim claim, String holder, boolean isFenced) {
+    private Outcome outcome(Claim claim, String holder) {
         if (claim.token == 0) {
             boolean changedSince = lastWrite > claim.since && !claim.instance.equals(lastWriter);
             return changedSince ? Outcome.CLASH : Outcome.ACCEPTED;
@@ -109,15 +101,20 @@ final class FencedResource {
         if (claim.mode == LockMode.SHARED) {
             return Outcome.READ;
         }
-        if (!isFenced) {
-            return claim.token < lastToken ? Outcome.CLASH : Outcome.ACCEPTED;
-        }
-        try {
-            String resource = Fence.resourceOf("laboratory-" + sample, store);
-            fence.enter(resource, new FencingToken("laboratory", fence.epoch(), claim.token, holder));
+        if (!isOfEarlierStore(claim) && enters(claim, holder)) {
             return Outcome.ACCEPTED;
+        }
+        return claim.isFenced ? Outcome.REFUSED : Outcome.CLASH;
+    }
+
+    /** Unfenced writes enter too, so that the fence knows the latest token when it is turned on. */
+    private boolean enters(Claim claim, String holder) {
+        try {
+            String resource = Fence.resourceOf(namespace, String.valueOf(claim.epoch));
+            fence.enter(resource, new FencingToken("laboratory", fence.epoch(), claim.token, holder));
+            return true;
         } catch (StaleTokenException _) {
-            return Outcome.REFUSED;
+            return false;
         }
     }
 }

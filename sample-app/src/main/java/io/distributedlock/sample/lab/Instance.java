@@ -27,9 +27,6 @@ final class Instance {
     private final EventStream events;
     private State state = State.STARTING;
 
-    /** Whether the instance can reach the lock store, according to its last report. */
-    boolean storeReplies = true;
-
     private @Nullable InstanceProcess process;
 
     Instance(String id, EventStream events) {

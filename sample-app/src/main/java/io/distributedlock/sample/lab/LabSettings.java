@@ -10,14 +10,16 @@ import org.jspecify.annotations.Nullable;
  * The settings that visitors choose, and related state that the page needs.
  *
  * @param store the selected store
+ * @param epoch counts the choices of a store. Tokens are comparable only within one epoch
  * @param stores the available stores, named as in {@code lock.backend}
  * @param fence whether the resource rejects stale tokens
- * @param storeReplies whether the instances can reach the store
+ * @param storeReplies whether the store passes its health check
  * @param planned the action to apply to the next holder, if any
  */
 record LabSettings(
         LockKind kind,
         String store,
+        int epoch,
         List<String> stores,
         boolean fence,
         boolean storeReplies,
@@ -30,13 +32,19 @@ record LabSettings(
             @Nullable Boolean fence) {}
 
     static LabSettings first(List<String> stores) {
-        return new LabSettings(LockKind.EXCLUSIVE, stores.getFirst(), stores, true, true, null);
+        return new LabSettings(LockKind.EXCLUSIVE, stores.getFirst(), 0, stores, true, true, null);
+    }
+
+    /** Returns the first settings, in a new epoch. */
+    LabSettings startedOver() {
+        return new LabSettings(LockKind.EXCLUSIVE, stores.getFirst(), epoch + 1, stores, true, true, null);
     }
 
     LabSettings with(Change change) {
         return new LabSettings(
                 change.kind() == null ? kind : change.kind(),
                 change.store() == null ? store : change.store(),
+                isSame(change.store()) ? epoch : epoch + 1,
                 stores,
                 change.fence() == null ? fence : change.fence(),
                 storeReplies || !isSame(change.store()),
@@ -48,11 +56,11 @@ record LabSettings(
     }
 
     LabSettings withReplies(boolean replies) {
-        return new LabSettings(kind, store, stores, fence, replies, planned);
+        return new LabSettings(kind, store, epoch, stores, fence, replies, planned);
     }
 
     LabSettings planning(@Nullable Action action) {
-        return new LabSettings(kind, store, stores, fence, storeReplies, action);
+        return new LabSettings(kind, store, epoch, stores, fence, storeReplies, action);
     }
 
     Map<String, Object> toMap() {

@@ -36,7 +36,7 @@ final class LockHistory {
     void report(String instance, List<String> report, LabSettings settings) {
         String type = report.get(0);
         if (type.equals("claim")) {
-            claim(instance, LockMode.valueOf(report.get(1)));
+            claim(instance, LockMode.valueOf(report.get(1)), Integer.parseInt(report.get(2)));
             return;
         }
         Claim claim = claims.get(instance);
@@ -44,44 +44,28 @@ final class LockHistory {
             return;
         }
         switch (type) {
-            case "grant" -> grant(claim, Long.parseLong(report.get(1)));
+            case "grant" -> grant(claim, Long.parseLong(report.get(1)), settings.fence());
             case "renew" -> {
                 claim.until = System.currentTimeMillis() + LEASE_MILLIS;
                 publish(type, claim, Map.of("until", claim.until));
             }
-            case "write" -> {
-                int before = resource.stock();
-                FencedResource.Outcome outcome = resource.write(claim, report.get(2), settings);
-                publish(
-                        type,
-                        claim,
-                        Map.of(
-                                "token",
-                                claim.number,
-                                "outcome",
-                                outcome.toString(),
-                                "seen",
-                                resource.seen(),
-                                "before",
-                                before,
-                                "stock",
-                                claim.stock));
-            }
+            case "write" -> write(claim, report.get(2));
             case "lost" -> end(type, claim, Map.of("reason", report.get(1)));
             case "release", "withdrawn" -> end(type, claim, Map.of());
             default -> publish(type, claim, Map.of());
         }
     }
 
-    private void claim(String instance, LockMode mode) {
-        Claim claim = new Claim(instance, instance + ++claimCount, mode, System.currentTimeMillis());
+    private void claim(String instance, LockMode mode, int epoch) {
+        Claim claim = new Claim(instance, instance + ++claimCount, mode, System.currentTimeMillis(), epoch);
         claims.put(instance, claim);
         publish("claim", claim, Map.of("mode", mode));
     }
 
-    private void grant(Claim claim, long token) {
+    private void grant(Claim claim, long token, boolean isFenced) {
         long now = System.currentTimeMillis();
         claim.granted = true;
+        claim.isFenced = isFenced;
         claim.token = token;
         claim.stock = resource.read();
         if (token == 0) {
@@ -109,6 +93,27 @@ final class LockHistory {
                         before != null && isHandOff(before, claim, hasExpired) ? before.holder : "",
                         "how",
                         hasExpired ? "expiry" : "release"));
+    }
+
+    private void write(Claim claim, String holder) {
+        int before = resource.stock();
+        FencedResource.Outcome outcome = resource.write(claim, holder);
+        publish(
+                "write",
+                claim,
+                Map.of(
+                        "token",
+                        claim.number,
+                        "outcome",
+                        outcome.toString(),
+                        "seen",
+                        resource.seen(),
+                        "ofEarlierStore",
+                        resource.isOfEarlierStore(claim),
+                        "before",
+                        before,
+                        "stock",
+                        claim.stock));
     }
 
     /** Whether the claim waited for its predecessor to end. The report of that release may still be in transit. */
@@ -139,9 +144,12 @@ final class LockHistory {
         events.publish(new LabEvent(type, System.currentTimeMillis(), claim.instance, claim.holder, details));
     }
 
-    /** Returns the instances that currently hold the lock. */
-    Stream<String> holders() {
+    /** Returns the instances that hold a lock that was granted with these settings. */
+    Stream<String> holders(LabSettings settings) {
         long now = System.currentTimeMillis();
-        return claims.values().stream().filter(claim -> claim.isHeld(now)).map(claim -> claim.instance);
+        return claims.values().stream()
+                .filter(claim -> claim.isHeld(now) && claim.epoch == settings.epoch())
+                .filter(claim -> claim.isFenced == settings.fence())
+                .map(claim -> claim.instance);
     }
 }

@@ -29,7 +29,7 @@ class LockHistoryTests {
     @Test
     void lateReportOfAReleaseDoesNotChangeWhoCameBefore() {
         for (String instance : List.of("A", "B", "C")) {
-            report(instance, "claim", "EXCLUSIVE");
+            report(instance, "claim", "EXCLUSIVE", "0");
         }
         report("A", "grant", "7");
         report("B", "grant", "8");

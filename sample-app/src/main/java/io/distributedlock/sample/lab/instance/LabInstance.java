@@ -68,17 +68,25 @@ public final class LabInstance {
 
     private void execute(List<String> command) throws IOException, InterruptedException {
         switch (command.get(0)) {
-            case "work" -> work(LockKind.valueOf(command.get(1)), StoreAddress.of(command.subList(2, 6)));
+            case "work" ->
+                work(LockKind.valueOf(command.get(1)), command.get(2), StoreAddress.of(command.subList(3, 7)));
             case "cut" -> cut(Boolean.parseBoolean(command.get(1)));
             default -> throw new IllegalArgumentException("An instance knows no command '" + command.get(0) + "'");
         }
     }
 
-    private void work(LockKind kind, StoreAddress address) throws IOException, InterruptedException {
+    private void work(LockKind kind, String epoch, StoreAddress address) throws IOException, InterruptedException {
         stopWork();
         Connection current = connect(address);
         worker = new Thread(
-                new Worker(current.locks(), kind, workMillis, current.store().network()::isCut, reporter), "worker");
+                new Worker(
+                        current.locks(),
+                        kind,
+                        epoch,
+                        workMillis,
+                        current.store().network()::isCut,
+                        reporter),
+                "worker");
         worker.setDaemon(true);
         worker.start();
     }
@@ -92,7 +100,7 @@ public final class LabInstance {
             current.close();
         }
         Store store = Store.open(address, namespace);
-        LockEngine locks = LockEngine.builder(new WatchedBackend(store.backend(), reporter::storeReplied))
+        LockEngine locks = LockEngine.builder(store.backend())
                 .application("laboratory")
                 .instance(name)
                 .leaseTime(LEASE_TIME)

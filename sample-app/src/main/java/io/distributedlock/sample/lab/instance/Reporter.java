@@ -3,7 +3,6 @@ package io.distributedlock.sample.lab.instance;
 import io.distributedlock.LeaseInfo;
 import io.distributedlock.LockListener;
 import java.io.PrintStream;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -11,7 +10,6 @@ import java.util.stream.Stream;
 final class Reporter implements LockListener {
 
     private final PrintStream out;
-    private final AtomicBoolean storeReplies = new AtomicBoolean(true);
 
     Reporter(PrintStream out) {
         this.out = out;
@@ -21,12 +19,6 @@ final class Reporter implements LockListener {
     void report(Object... fields) {
         out.println(Stream.of(fields).map(String::valueOf).collect(Collectors.joining("\t")));
         out.flush();
-    }
-
-    void storeReplied(boolean replied) {
-        if (storeReplies.getAndSet(replied) != replied) {
-            report("store", replied);
-        }
     }
 
     @Override

@@ -25,6 +25,7 @@ final class Worker implements Runnable {
 
     private final LockManager locks;
     private final LockKind kind;
+    private final String epoch;
     private final long workMillis;
     private final BooleanSupplier isPartitioned;
     private final Reporter reporter;
@@ -32,12 +33,20 @@ final class Worker implements Runnable {
     /**
      * Creates a worker, without acquiring a lock.
      *
+     * @param epoch reported with each claim, because the laboratory may have chosen another store by then
      * @param workMillis how long an instance works under one lock, on average
      * @param isPartitioned whether the store is unreachable
      */
-    Worker(LockManager locks, LockKind kind, long workMillis, BooleanSupplier isPartitioned, Reporter reporter) {
+    Worker(
+            LockManager locks,
+            LockKind kind,
+            String epoch,
+            long workMillis,
+            BooleanSupplier isPartitioned,
+            Reporter reporter) {
         this.locks = locks;
         this.kind = kind;
+        this.epoch = epoch;
         this.workMillis = workMillis;
         this.isPartitioned = isPartitioned;
         this.reporter = reporter;
@@ -60,7 +69,7 @@ final class Worker implements Runnable {
     }
 
     private void workWithoutLock() throws InterruptedException {
-        reporter.report("claim", "EXCLUSIVE");
+        reporter.report("claim", "EXCLUSIVE", epoch);
         reporter.report("grant", 0);
         try {
             Thread.sleep(withJitter(workMillis));
@@ -72,7 +81,7 @@ final class Worker implements Runnable {
 
     private void workUnderLock() throws InterruptedException {
         LockRequest request = kind.request(LOCK).waitTime(WAIT_TIME);
-        reporter.report("claim", request.mode());
+        reporter.report("claim", request.mode(), epoch);
         try (Lease lease = locks.acquire(request)) {
             reporter.report("grant", lease.fencingToken());
             work(lease);
