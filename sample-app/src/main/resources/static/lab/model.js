@@ -8,7 +8,7 @@ export class Model {
 
   reset() {
     this.instances = new Map();   // id → { id, is, periods: [{ is, from, to }] }
-    this.claims = new Map();      // holder → { holder, instance, mode, from, granted, token, until, work, fenced, renewals, failures, after, isAbsent, to, end }
+    this.claims = new Map();      // holder → { holder, instance, mode, store, from, granted, token, until, work, renewals, failures, after, isAbsent, to, end }
     this.writes = [];
     this.settings = {};
     this.fences = [];             // [{ from, to }]: when the fence was on
@@ -40,13 +40,13 @@ export class Model {
     if (wasFenced && !this.fenced) this.fences.at(-1).to = event.at;
   }
 
-  #claim({ at, instance, holder, mode }) {
+  #claim({ at, instance, holder, mode, store = this.settings.store }) {
     this.#end(instance, at, 'withdrawn');                      // an instance has one claim at a time
-    this.claims.set(holder, { holder, instance, mode, from: at, renewals: [], failures: [] });
+    this.claims.set(holder, { holder, instance, mode, store, from: at, renewals: [], failures: [] });
   }
 
   #grant(claim, { at, token, until, after, how, work = claim.mode === 'SHARED' ? 'reads' : 'sells' }) {
-    Object.assign(claim, { granted: at, token, until, after, work, fenced: this.fenced });
+    Object.assign(claim, { granted: at, token, until, after, work });
     const before = this.claims.get(after);
     if (before && how === 'expiry') before.until = Math.min(before.until, at);      // only the store knows exactly when
   }
@@ -83,8 +83,10 @@ export class Model {
   /** When the lock ended, or will end, in the store. */
   storeEnd({ end, to, until }) { return end === 'release' ? Math.min(to, until ?? Infinity) : until ?? to ?? Infinity; }
 
-  /** The holders, from the store's point of view. */
-  holders(now) { return [...this.claims.values()].filter(claim => claim.token && this.storeEnd(claim) > now); }
+  /** The holders, from the chosen store's point of view. */
+  holders(now) { return this.#inStore().filter(claim => claim.token && this.storeEnd(claim) > now); }
+
+  #inStore() { return [...this.claims.values()].filter(({ store }) => store === this.settings.store); }
 
   /** The waiters, in order of arrival. */
   waiting() {
@@ -94,8 +96,8 @@ export class Model {
 
   /** The claim that all waiters wait for, although it has no grant: the first in the queue, whose instance is absent. */
   blocker(now) {
-    const [next] = this.waiting(), claims = [...this.claims.values()];
-    if (!next || this.holders(now).length) return;
+    const [next] = this.waiting(), claims = this.#inStore();
+    if (!claims.includes(next) || this.holders(now).length) return;
     const ahead = claims.slice(claims.findLastIndex(claim => claim.token) + 1, claims.indexOf(next));
     return ahead.find(({ isAbsent, end = 'crashed' }) => isAbsent && end === 'crashed');
   }

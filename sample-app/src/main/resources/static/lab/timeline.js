@@ -76,10 +76,13 @@ export class Timeline {
     if ((granted ?? end) > from) pen.line('quiet', h > 24 ? 3 : 2, this.x(from), y, this.x(granted ?? end) - 4, y, { dash: [.1, 7] });
     if (granted === undefined) return;
     const start = this.x(granted), stop = this.x(end);
+    const pause = this.model.instances.get(claim.instance).periods.find(({ is, from }) => is === 'stalled' && from < end && from > granted);
     if (!claim.token) {
       pen.bar('card', start, stop, y, h);
       pen.bar('quiet', start, stop, y, h, { alpha: .35 });
-      return says('text', work, start, stop);
+      if (!pause) return says('text', work, start, stop);
+      pen.bar('stall', this.x(pause.from), this.x(Math.min(pause.to ?? now, end)), y, h);
+      return says('ink', 'paused', this.x(pause.from), stop);
     }
 
     const colour = claim.mode === 'SHARED' ? 'reader' : 'accent';
@@ -92,10 +95,8 @@ export class Timeline {
     }
     if (lease < end) pen.bar('card', over - 8, stop, y, h, { edge: 'stall' });
     pen.bar(colour, start, over, y, h);
-    const pause = this.model.instances.get(claim.instance).periods.find(({ is, from }) => is === 'stalled' && from < end && from > granted);
     const paused = pause ? this.x(pause.from) : over, awake = pause ? this.x(Math.min(pause.to ?? now, end)) : over;
     pen.bar('stall', paused, awake, y, h);
-    says('ink', 'paused', paused, Math.min(over, awake));
     if (lease < end) {
       pen.line('ink', 2, over, y - h / 2, over, y + h / 2);
       says('busy', work, Math.max(over, awake), stop);
@@ -103,8 +104,9 @@ export class Timeline {
     }
 
     let left = Math.max(start, 0) + 5;
-    if ((this.model.settings.hasTokens ?? true) && paused - left > 14) left += this.#token(claim.token, left, y, colour, size) + 8;
+    if ((this.model.settings.hasTokens ?? true) && over - left > 14) left += this.#token(claim.token, left, y, colour, size) + 8;
     says('card', work, left - 5, paused);
+    says('ink', 'paused', Math.max(paused, left - 5), Math.min(over, awake));
     for (const x of renewals.map(at => this.x(at))) if (x > Math.max(start, 0)) pen.line('card', 2, x, y - h / 2 + 2, x, y - h * .28);
     for (const at of claim.failures) pen.cross('bad', this.x(at), y - h / 2 - 6, 3);
     if (claim.end === 'lost') pen.cross('bad', stop + 9, y, 4);

@@ -42,7 +42,8 @@ export function describe(event, model) {
   if (!claim) return;                                              // the claim began before the visit
   if (event.type === 'grant' && event.token) return describeGrant(event, model, claim);
   if (event.type === 'write') return describeWrite(event, model, claim);
-  if (event.type === 'release' && claim.token && !model.waiting().length) {
+  const hasSuccessor = [...model.claims.values()].some(({ after }) => after === claim.holder);      // its report may come first
+  if (event.type === 'release' && claim.token && !model.waiting().length && !hasSuccessor) {
     return say('wait', `${event.instance} releases the lock.`, 'No instance waits for it.');
   }
   if (event.type === 'lost') {
@@ -59,18 +60,21 @@ function describeGrant({ instance, token, after, how }, model, { mode }) {
   return say('hold', `${instance} gets the lock${mode === 'SHARED' ? ' to read' : ''}, with token ${token}.`, why, before && how === 'expiry' ? 2 : 1);
 }
 
-function describeWrite({ at, instance, token, seen, outcome, ofEarlierStore, before, stock }, model, claim) {
-  const stale = ofEarlierStore ? `Token ${token} is from before the change of store` : `Token ${token} is older than ${seen}`;
+function describeWrite({ at, instance, token, seen, outcome, ofOtherStore, before, stock }, model, claim) {
+  const stale = ofOtherStore ? `Token ${token} is from before the change of store` : `Token ${token} is older than ${seen}`;
   if (outcome === 'refused') {
     const fence = model.fenced ? '' : `, and the fence was on when ${instance} got the lock`;
     return say('bad', `The stock refuses ${instance}.`, `${stale}${fence}. So no sale is lost.`, 2);
   }
   if (outcome === 'clash' && token) {
     const fence = model.fenced ? `was off when ${instance} got the lock` : 'is off';
-    return say('bad', `${instance} overwrites newer sales.`, `The stock goes from ${before} to ${stock}. ${stale}, but the fence ${fence}.`, 2);
+    return say('bad', `${instance} overwrites newer sales.`, `The stock should be ${before - 1} now, but is ${stock}. ${stale}, but the fence ${fence}.`, 2);
   }
   if (outcome === 'accepted' && token && model.storeEnd(claim) < at) {
     return say('stale', `${instance} writes without the lock.`, `Its lease has ended, but the stock has seen no newer token than ${token}. So the write is accepted.`, 2);
+  }
+  if (outcome === 'clash' && model.settings.kind !== 'NONE') {
+    return say('bad', 'A sale is lost.', `${instance} began when there was no lock, so it has no token that a fence could refuse.`, 2);
   }
   if (outcome === 'clash') return say('bad', 'A sale is lost.', `${instance} has overwritten what another instance wrote a moment ago.`, 2);
   if (outcome === 'read' && model.storeEnd(claim) < at) {
@@ -114,7 +118,9 @@ const hasQueue = ({ settings: { store } }) => !STORES[store].hasNoQueue;
 export function describeChange(before, now) {
   if (!before.kind) return;                                        // the first settings are no change
   const { name, how } = STORES[now.store];
-  if (before.store !== now.store) return say('wait', `The locks are in ${name} now.`, how, 2);
+  const isNewStore = before.store !== now.store && before.kind === now.kind && before.fence === now.fence;
+  if (before.epoch !== now.epoch && !isNewStore) return say('wait', 'The laboratory starts over.', `The lock is exclusive and in ${name}, and the fence is on.`, 2);
+  if (isNewStore) return say('wait', `The locks are in ${name} now.`, how, 2);
   if (before.storeReplies !== now.storeReplies) {
     return now.storeReplies ? say('wait', `${name} replies again.`, 'The instances take locks as before.', 2)
       : say('bad', ...silent(name), 2);

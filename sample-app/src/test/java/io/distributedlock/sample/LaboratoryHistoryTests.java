@@ -64,6 +64,31 @@ class LaboratoryHistoryTests extends BrowserFixture {
     }
 
     @Test
+    void startingOverRestoresTheFirstSettingsAndSaysSo() {
+        chooseStore("jdbc");
+        setFence(false);
+
+        new Shopper(sample.port()).post("/reset");
+
+        awaitEntry("The laboratory starts over.");
+        see(page.locator("#store"), "ZooKeeper");
+        assertThat(page.locator("[name=fence]").isChecked()).isTrue();
+        awaitSale();
+    }
+
+    @Test
+    void aSaleThatBeganWithoutALockIsExplained() {
+        press(page, "None");
+        awaitEntry("There is no lock now.");
+        press(page, "Pause");
+        awaitEntry("is paused.");
+
+        press(page, "Exclusive");
+
+        awaitEntry("began when there was no lock");
+    }
+
+    @Test
     void aReloadDoesNotMoveTheFenceOverALostSale() {
         setFence(false);
         press(page, "Pause");

@@ -143,6 +143,8 @@ class LaboratoryPageTests extends BrowserFixture {
         page.getByText("50 at once").click();
         see(results, "Reserved");
         see(results, "Sold out");
+        see(page.locator("output").first(), "1 × Paid");
+        see(page.locator("output").nth(1), "10 × Reserved");
         assertNoSidewaysScrolling(page, width);
         take(page, "shop", width);
 
@@ -156,6 +158,9 @@ class LaboratoryPageTests extends BrowserFixture {
         see(results, "/reports");
         page.getByText("Pay slowly").click();
         see(results, "takes=20s");
+
+        page.getByText("Start over").click();
+        assertThat(page.locator("output").allTextContents()).containsOnly("");
     }
 
     @Test

@@ -12,6 +12,8 @@ final class Claim {
     /** Which choice of a store the claim belongs to, see {@link LabSettings#epoch()}. */
     final int epoch;
 
+    final String store;
+
     /** The fencing token; 0 without a lock, and before the grant. */
     long token;
 
@@ -34,12 +36,13 @@ final class Claim {
     /** Whether the lock was released in the store, and so passed on before the lease expired. */
     boolean released;
 
-    Claim(String instance, String holder, LockMode mode, long since, int epoch) {
+    Claim(String instance, String holder, LockMode mode, long since, int epoch, String store) {
         this.instance = instance;
         this.holder = holder;
         this.mode = mode;
         this.since = since;
         this.epoch = epoch;
+        this.store = store;
     }
 
     boolean isHeld(long now) {

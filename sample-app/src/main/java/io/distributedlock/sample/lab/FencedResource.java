@@ -35,8 +35,9 @@ final class FencedResource {
     /** The database outlasts the stock, which is in memory, and so must not apply the marks of an earlier run. */
     private final String namespace = "laboratory-" + UUID.randomUUID();
 
-    private int lastEpoch;
-    private int lastNumber;
+    /** The claim of the last write that passed the fence. */
+    private @Nullable Claim latest;
+
     private @Nullable String lastWriter;
     private long lastWrite;
     private int stock = FULL;
@@ -47,7 +48,7 @@ final class FencedResource {
 
     /** The greatest token so far, as the page shows it. */
     int seen() {
-        return lastNumber;
+        return latest == null ? 0 : latest.number;
     }
 
     int stock() {
@@ -62,9 +63,9 @@ final class FencedResource {
         return stock;
     }
 
-    /** Whether the stock has seen a token of a store that was chosen after this claim's. */
-    boolean isOfEarlierStore(Claim claim) {
-        return claim.epoch < lastEpoch;
+    /** Whether the latest token is from another store than this claim's. */
+    boolean isOfOtherStore(Claim claim) {
+        return latest != null && !latest.store.equals(claim.store);
     }
 
     /**
@@ -87,8 +88,7 @@ final class FencedResource {
             lastWrite = System.currentTimeMillis();
         }
         if (outcome == Outcome.ACCEPTED && claim.token > 0) {
-            lastEpoch = claim.epoch;
-            lastNumber = claim.number;
+            latest = claim;
         }
         return outcome;
     }
@@ -101,7 +101,7 @@ final class FencedResource {
         if (claim.mode == LockMode.SHARED) {
             return Outcome.READ;
         }
-        if (!isOfEarlierStore(claim) && enters(claim, holder)) {
+        if ((latest == null || latest.epoch <= claim.epoch) && enters(claim, holder)) {
             return Outcome.ACCEPTED;
         }
         return claim.isFenced ? Outcome.REFUSED : Outcome.CLASH;

@@ -68,6 +68,7 @@ record LabSettings(
                 "kind", kind,
                 "permits", LockKind.PERMITS,
                 "store", store,
+                "epoch", epoch,
                 "stores", stores,
                 "storeReplies", storeReplies,
                 "fence", fence,

@@ -36,7 +36,7 @@ final class LockHistory {
     void report(String instance, List<String> report, LabSettings settings) {
         String type = report.get(0);
         if (type.equals("claim")) {
-            claim(instance, LockMode.valueOf(report.get(1)), Integer.parseInt(report.get(2)));
+            claim(instance, LockMode.valueOf(report.get(1)), Integer.parseInt(report.get(2)), report.get(3));
             return;
         }
         Claim claim = claims.get(instance);
@@ -56,10 +56,10 @@ final class LockHistory {
         }
     }
 
-    private void claim(String instance, LockMode mode, int epoch) {
-        Claim claim = new Claim(instance, instance + ++claimCount, mode, System.currentTimeMillis(), epoch);
+    private void claim(String instance, LockMode mode, int epoch, String store) {
+        Claim claim = new Claim(instance, instance + ++claimCount, mode, System.currentTimeMillis(), epoch, store);
         claims.put(instance, claim);
-        publish("claim", claim, Map.of("mode", mode));
+        publish("claim", claim, Map.of("mode", mode, "store", store));
     }
 
     private void grant(Claim claim, long token, boolean isFenced) {
@@ -74,7 +74,7 @@ final class LockHistory {
         }
         claim.number = ++grantCount;
         claim.until = now + LEASE_MILLIS;
-        Claim before = previous;
+        Claim before = previous != null && previous.store.equals(claim.store) ? previous : null;
         previous = claim;
         // A holder that can renew its lease always has more than half of it left.
         boolean hasExpired =
@@ -108,8 +108,8 @@ final class LockHistory {
                         outcome.toString(),
                         "seen",
                         resource.seen(),
-                        "ofEarlierStore",
-                        resource.isOfEarlierStore(claim),
+                        "ofOtherStore",
+                        resource.isOfOtherStore(claim),
                         "before",
                         before,
                         "stock",

@@ -25,11 +25,21 @@ class LockHistoryTests {
         history.report(instance, List.of(report), LabSettings.first(List.of("redis")));
     }
 
+    @Test
+    void aHolderInAnotherStoreIsNoPredecessor() {
+        report("A", "claim", "EXCLUSIVE", "0", "jdbc");
+        report("B", "claim", "EXCLUSIVE", "1", "redis");
+        report("A", "grant", "7");
+        report("B", "grant", "3");
+
+        assertThat(events.getLast().details()).containsEntry("after", "");
+    }
+
     /** Reports can arrive out of order, because each instance has a separate pipe. */
     @Test
     void lateReportOfAReleaseDoesNotChangeWhoCameBefore() {
         for (String instance : List.of("A", "B", "C")) {
-            report(instance, "claim", "EXCLUSIVE", "0");
+            report(instance, "claim", "EXCLUSIVE", "0", "redis");
         }
         report("A", "grant", "7");
         report("B", "grant", "8");

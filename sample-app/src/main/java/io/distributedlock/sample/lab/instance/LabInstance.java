@@ -82,7 +82,7 @@ public final class LabInstance {
                 new Worker(
                         current.locks(),
                         kind,
-                        epoch,
+                        new Worker.Choice(epoch, address.backend()),
                         workMillis,
                         current.store().network()::isCut,
                         reporter),

@@ -23,9 +23,12 @@ final class Worker implements Runnable {
     /** A delay above this counts as a pause. Longer than the scheduling delays of a busy machine. */
     private static final long PAUSE_MILLIS = 1000;
 
+    /** A choice of a store, with its number. */
+    record Choice(String epoch, String store) {}
+
     private final LockManager locks;
     private final LockKind kind;
-    private final String epoch;
+    private final Choice choice;
     private final long workMillis;
     private final BooleanSupplier isPartitioned;
     private final Reporter reporter;
@@ -33,20 +36,20 @@ final class Worker implements Runnable {
     /**
      * Creates a worker, without acquiring a lock.
      *
-     * @param epoch reported with each claim, because the laboratory may have chosen another store by then
+     * @param choice reported with each claim, because the laboratory may have chosen another store by then
      * @param workMillis how long an instance works under one lock, on average
      * @param isPartitioned whether the store is unreachable
      */
     Worker(
             LockManager locks,
             LockKind kind,
-            String epoch,
+            Choice choice,
             long workMillis,
             BooleanSupplier isPartitioned,
             Reporter reporter) {
         this.locks = locks;
         this.kind = kind;
-        this.epoch = epoch;
+        this.choice = choice;
         this.workMillis = workMillis;
         this.isPartitioned = isPartitioned;
         this.reporter = reporter;
@@ -69,19 +72,25 @@ final class Worker implements Runnable {
     }
 
     private void workWithoutLock() throws InterruptedException {
-        reporter.report("claim", "EXCLUSIVE", epoch);
+        reporter.report("claim", "EXCLUSIVE", choice.epoch(), choice.store());
         reporter.report("grant", 0);
+        long millis = withJitter(workMillis);
+        long start = System.nanoTime();
+        boolean isDue = false;
         try {
-            Thread.sleep(withJitter(workMillis));
-            reporter.report("write", 0, "");
+            Thread.sleep(millis);
+            isDue = true;
         } finally {
+            if (isDue || wasPaused(start, millis)) {
+                reporter.report("write", 0, "");
+            }
             reporter.report("release");
         }
     }
 
     private void workUnderLock() throws InterruptedException {
         LockRequest request = kind.request(LOCK).waitTime(WAIT_TIME);
-        reporter.report("claim", request.mode(), epoch);
+        reporter.report("claim", request.mode(), choice.epoch(), choice.store());
         try (Lease lease = locks.acquire(request)) {
             reporter.report("grant", lease.fencingToken());
             work(lease);
@@ -114,19 +123,27 @@ final class Worker implements Runnable {
     /** Works for some time and changes the resource. Returns whether the lock is still held. */
     private boolean changeAfter(long millis, Lease lease) throws InterruptedException {
         long start = System.nanoTime();
+        boolean isDue = false;
         try {
             lease.lost().toCompletableFuture().get(millis, TimeUnit.MILLISECONDS);
         } catch (TimeoutException _) {
-            // The lock was not lost.
+            isDue = lease.isHeld();
         } catch (ExecutionException e) {
             throw new IllegalStateException("A lost lease has a reason", e);
-        }
-        // A paused process resumes where it stopped: it sends its write before it can notice that the lease expired.
-        boolean wasPaused = System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(millis + PAUSE_MILLIS);
-        if (lease.isHeld() || wasPaused) {
-            reporter.report("write", lease.fencingToken(), lease.holder());
+        } finally {
+            if (isDue || wasPaused(start, millis)) {
+                reporter.report("write", lease.fencingToken(), lease.holder());
+            }
         }
         return lease.isHeld();
+    }
+
+    /**
+     * A paused process resumes where it stopped: it sends its write before it can notice that its lease has expired, or
+     * that it is to stop.
+     */
+    private static boolean wasPaused(long startNanos, long workMillis) {
+        return System.nanoTime() - startNanos > TimeUnit.MILLISECONDS.toNanos(workMillis + PAUSE_MILLIS);
     }
 
     private static long withJitter(long millis) {
