@@ -51,8 +51,8 @@ nav:
       - names.md
       - waiting.md
       - holding.md
+      - transactions.md
       - fencing.md
-      - fencing-other-resources.md
       - asynchronous-methods.md
       - locks-in-code.md
   - Jobs:
@@ -65,7 +65,6 @@ nav:
       - troubleshooting.md
   - Operate:
       - operations.md
-      - operations/runbook.md
       - stacks.md
       - operations/redis.md
       - operations/redis-quorum.md
@@ -81,15 +80,6 @@ nav:
       - Javadoc: api/index.html
       - Dependencies: dependencies.md
       - limits.md
-      - reference/jobs.md
-      - reference/waiting.md
-      - reference/holding.md
-      - reference/jpa.md
-      - reference/asynchronous.md
-      - reference/digests.md
-      - reference/properties.md
-      - reference/stores.md
-      - reference/drivers.md
       - versions.md
       - glossary.md
   - Background:

@@ -20,7 +20,7 @@ tests:
             exp_annotations:
               summary: shop-1 lost a lock that was in use
               description: "Lock order:#{#id}, reason paused. Two holders may have overlapped."
-              runbook: docs/operations/runbook.md#locklost
+              runbook: docs/troubleshooting.md#locklost
       - eval_time: 20m
         alertname: LockLost
 
@@ -48,7 +48,7 @@ tests:
             exp_annotations:
               summary: "Calls under lock order:#{#id} of shop fail"
               description: The lock store is unavailable or rejects requests. The calls throw and do not run their methods.
-              runbook: docs/operations/runbook.md#lockcallsfail
+              runbook: docs/troubleshooting.md#lockcallsfail
       - eval_time: 20m
         alertname: LockCallsFail
 
@@ -72,7 +72,7 @@ tests:
             exp_annotations:
               summary: shop-1 cannot renew 3 locks
               description: The locks will be lost when their leases expire, unless a renewal succeeds first.
-              runbook: docs/operations/runbook.md#lockrenewalsfail
+              runbook: docs/troubleshooting.md#lockrenewalsfail
       - eval_time: 12m
         alertname: LockRenewalsFail
 
@@ -89,7 +89,7 @@ tests:
             exp_annotations:
               summary: "Deadlock on lock transfer"
               description: Calls waited for each other's locks. One of them failed with a LockDeadlockException.
-              runbook: docs/operations/runbook.md#lockdeadlock
+              runbook: docs/troubleshooting.md#lockdeadlock
       - eval_time: 20m
         alertname: LockDeadlock
 
@@ -110,7 +110,7 @@ tests:
             exp_annotations:
               summary: Calls wait 2s for lock stock on average
               description: The lock is heavily contended. More calls need it than it can serve one at a time.
-              runbook: docs/operations/runbook.md#lockwaitslong
+              runbook: docs/troubleshooting.md#lockwaitslong
 
   - name: standby instances wait for 5 s each
     interval: 15s
@@ -144,7 +144,7 @@ tests:
             exp_annotations:
               summary: shop-1 has held a lock for over a minute, while calls are refused
               description: The holder may be stuck. Its lock is renewed until it returns.
-              runbook: docs/operations/runbook.md#lockholderstuck
+              runbook: docs/troubleshooting.md#lockholderstuck
       - eval_time: 13m
         alertname: LockHolderStuck
 
@@ -165,6 +165,6 @@ tests:
             exp_annotations:
               summary: com.shop.Reports.report() of shop did not run
               description: "A run of this scheduled job is missing or failed, and no instance is working on it."
-              runbook: docs/operations/runbook.md#lockjoboverdue
+              runbook: docs/troubleshooting.md#lockjoboverdue
       - eval_time: 25m
         alertname: LockJobOverdue

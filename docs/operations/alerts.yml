@@ -14,7 +14,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} lost a lock that was in use"
           description: "Lock {{ $labels.lock_name }}, reason {{ $labels.reason }}. Two holders may have overlapped."
-          runbook: docs/operations/runbook.md#locklost
+          runbook: docs/troubleshooting.md#locklost
 
       - alert: LockCallsFail
         expr: >-
@@ -27,7 +27,7 @@ groups:
         annotations:
           summary: "Calls under lock {{ $labels.lock_name }} of {{ $labels.job }} fail"
           description: "The lock store is unavailable or rejects requests. The calls throw and do not run their methods."
-          runbook: docs/operations/runbook.md#lockcallsfail
+          runbook: docs/troubleshooting.md#lockcallsfail
 
       - alert: LockRenewalsFail
         expr: lock_suspect_leases > 0
@@ -36,7 +36,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot renew {{ $value }} locks"
           description: "The locks will be lost when their leases expire, unless a renewal succeeds first."
-          runbook: docs/operations/runbook.md#lockrenewalsfail
+          runbook: docs/troubleshooting.md#lockrenewalsfail
 
       - alert: LockDeadlock
         expr: >-
@@ -48,7 +48,7 @@ groups:
         annotations:
           summary: "Deadlock on lock {{ $labels.lock_name }}"
           description: "Calls waited for each other's locks. One of them failed with a LockDeadlockException."
-          runbook: docs/operations/runbook.md#lockdeadlock
+          runbook: docs/troubleshooting.md#lockdeadlock
 
       - alert: LockWaitsLong
         expr: >-
@@ -61,7 +61,7 @@ groups:
         annotations:
           summary: "Calls wait {{ $value | humanizeDuration }} for lock {{ $labels.lock_name }} on average"
           description: "The lock is heavily contended. More calls need it than it can serve one at a time."
-          runbook: docs/operations/runbook.md#lockwaitslong
+          runbook: docs/troubleshooting.md#lockwaitslong
 
       - alert: LockHolderStuck
         expr: >-
@@ -73,7 +73,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has held a lock for over a minute, while calls are refused"
           description: "The holder may be stuck. Its lock is renewed until it returns."
-          runbook: docs/operations/runbook.md#lockholderstuck
+          runbook: docs/troubleshooting.md#lockholderstuck
 
       - alert: LockJobOverdue
         expr: max by (job, method) (lock_job_overdue) > 0
@@ -83,4 +83,4 @@ groups:
         annotations:
           summary: "{{ $labels.method }} of {{ $labels.job }} did not run"
           description: "A run of this scheduled job is missing or failed, and no instance is working on it."
-          runbook: docs/operations/runbook.md#lockjoboverdue
+          runbook: docs/troubleshooting.md#lockjoboverdue

@@ -34,7 +34,7 @@ final class Safety {
     }
 
     /**
-     * Exempts the current claims from the checks. This is the only overlap that docs/reference/stores.md allows for
+     * Exempts the current claims from the checks. This is the only overlap that docs/backends.md allows for
      * these faults: when the store's clock steps forward, the claims that are in the store at that moment expire early.
      */
     void excuseCurrentClaims() {

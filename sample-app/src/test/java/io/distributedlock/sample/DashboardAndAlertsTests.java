@@ -149,10 +149,10 @@ class DashboardAndAlertsTests {
     }
 
     @Test
-    void everyAlertHasAnEntryInTheRunbook() throws IOException {
-        String runbook = Files.readString(OPERATIONS.resolve("runbook.md"));
+    void everyAlertHasAnEntryInTheManual() throws IOException {
+        String page = Files.readString(OPERATIONS.resolve("../troubleshooting.md"));
         for (Map<String, Object> alert : alerts()) {
-            assertThat(runbook).contains("\n## " + alert.get("alert") + "\n");
+            assertThat(page).contains("\n### " + alert.get("alert") + "\n");
         }
     }
 }

@@ -33,7 +33,7 @@ class DocumentationLinksTests {
     }
 
     /** Returns the anchors that GitHub generates from the page's headings. */
-    private static List<String> anchors(Path page) throws IOException {
+    static List<String> anchors(Path page) throws IOException {
         String text = Files.readString(page).replaceAll("(?s)```.*?```", "");
         return HEADING.matcher(text)
                 .results()

@@ -12,10 +12,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Messages cannot contain links, so they name a section and a page. The site's link check does not see these. */
+/** Messages, Javadoc and alert rules refer to the manual. The site's link check does not see these. */
 class ManualReferenceTests {
 
     private static final Pattern REFERENCE = Pattern.compile("'([^'\n]+)' on the manual's page '([^'\n]+)'");
+    private static final Pattern LINK = Pattern.compile("(docs/[\\w/-]+\\.md)(?:#([\\w-]+))?");
 
     @Test
     void sectionsThatMessagesNameExist() throws IOException {
@@ -26,6 +27,7 @@ class ManualReferenceTests {
         for (String sources : List.of(
                 "../../lock-spring-boot-autoconfigure/src/main",
                 "../../lock-core/src/main",
+                "../../lock-backends/zookeeper/src/main",
                 "../../lock-backends/redis/src/main")) {
             read(sources, ".java")
                     .forEach(source -> REFERENCE.matcher(source).results().forEach(references::add));
@@ -34,11 +36,31 @@ class ManualReferenceTests {
         assertThat(references).isNotEmpty();
         assertThat(references.stream()
                         .filter(reference -> pages.stream()
-                                .noneMatch(page -> page.containsAll(
-                                        List.of("# " + reference.group(2), "## " + reference.group(1)))))
+                                .noneMatch(page -> page.contains("# " + reference.group(2))
+                                        && page.stream().anyMatch(line -> line.endsWith("## " + reference.group(1)))))
                         .map(MatchResult::group))
                 .as("references to a missing section")
                 .isEmpty();
+    }
+
+    @Test
+    void pagesThatCodeAndAlertRulesNameExist() throws IOException {
+        List<String> texts = new ArrayList<>(read("../../docs/operations", ".yml"));
+        for (String module : List.of("lock-core", "lock-backends", "lock-spring-boot-autoconfigure", "sample-app")) {
+            texts.addAll(read("../../" + module, ".java"));
+        }
+        List<MatchResult> links =
+                texts.stream().flatMap(text -> LINK.matcher(text).results()).toList();
+
+        assertThat(links).anyMatch(link -> link.group(2) != null).allSatisfy(link -> {
+            Path page = Path.of("../..", link.group(1));
+            assertThat(page).exists();
+            if (link.group(2) != null) {
+                assertThat(DocumentationLinksTests.anchors(page))
+                        .as(link.group())
+                        .contains(link.group(2));
+            }
+        });
     }
 
     private static List<String> read(String directory, String type) throws IOException {

@@ -71,7 +71,7 @@ final class AnnotationValidator {
                             + " after it has returned",
                     "Return a plain value. With R2DBC,"
                             + " remove the guarantee and enter the fence with the first statement of the transaction:"
-                            + " see 'R2DBC' on the manual's page 'Fencing other resources'."
+                            + " see 'R2DBC' on the manual's page 'Fencing tokens'."
                             + " For JDBC transactions or Redis, set fencing = MANUAL and enter a Fence in the method");
         }
     }

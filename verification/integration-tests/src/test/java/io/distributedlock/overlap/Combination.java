@@ -52,7 +52,7 @@ record Combination(Way way, Phase phase, Ending ending, Caller caller) {
         };
     }
 
-    /** Whether no library can keep the next holder out. docs/reference/holding.md lists these cases. */
+    /** Whether no library can keep the next holder out. docs/limits.md lists these cases. */
     boolean mayOverlap() {
         return ending == Ending.LOSS || runsWithoutLock();
     }

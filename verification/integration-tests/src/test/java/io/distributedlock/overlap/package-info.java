@@ -7,7 +7,7 @@
  * at most once, end before the next holder starts, and leave nothing held or waiting. The ways include nested locks and
  * calls with several names, and the work may throw the library's own exceptions. A leak or a hang is not retried.
  *
- * <p>{@code Combination.mayOverlap} lists the exceptions, which docs/reference/holding.md documents. Add each new way
+ * <p>{@code Combination.mayOverlap} lists the exceptions, which docs/limits.md documents. Add each new way
  * or ending there. {@code ShortOverlapTests} runs a selection with the fast tests.
  */
 package io.distributedlock.overlap;
