@@ -1,4 +1,4 @@
-# Prometheus alert rules for distributed locks. Each alert has an entry in runbook.md.
+# Prometheus alert rules for distributed locks. Each alert has an entry in troubleshooting.md.
 #
 # Prometheus does not count the first event of a counter as an increase, so some rules also match counters that did not
 # exist five minutes ago.

@@ -44,12 +44,12 @@ class SeatRecipeTests {
         @Transactional
         public boolean hold(List<String> seats, String customer) {
             Instant now = clock.instant();
-            int taken = database.sql(
-                            "select count(*) from seat where id in (:seats) and customer <> :customer and held_until > :now")
+            int free = database.sql(
+                            "select count(*) from seat where id in (:seats) and (customer = :customer or held_until <= :now)")
                     .params(Map.of("seats", seats, "customer", customer, "now", Timestamp.from(now)))
                     .query(Integer.class)
                     .single();
-            if (taken > 0) {
+            if (free < seats.size()) {
                 return false;
             }
             database.sql("update seat set customer = :customer, held_until = :until where id in (:seats)")
@@ -79,6 +79,7 @@ class SeatRecipeTests {
             assertThat(context.getBean(LockManager.class).inspect("seat:A1").holders())
                     .isEmpty();
             assertThat(seats.hold(List.of("A2", "A3"), "bo")).isFalse();
+            assertThat(seats.hold(List.of("A3", "Z9"), "bo")).isFalse();
             assertThat(seats.hold(List.of("A3"), "cy")).isTrue();
 
             now.updateAndGet(time -> time.plusSeconds(601));
@@ -102,7 +103,8 @@ class SeatRecipeTests {
 
     private static Seats open(ApplicationContext context) {
         JdbcClient database = context.getBean(JdbcClient.class);
-        database.sql("create table seat (id varchar(3) primary key, customer varchar(20), held_until timestamp)")
+        database.sql(
+                        "create table seat (id varchar(3) primary key, customer varchar(20), held_until timestamp default '1970-01-01')")
                 .update();
         database.sql("insert into seat (id) values ('A1'), ('A2'), ('A3')").update();
         return context.getBean(Seats.class);
