@@ -41,7 +41,7 @@ public final class Acl {
     /** As {@link #setDocumentedUser}, with the manual's changes for a Cluster. */
     static void setDocumentedClusterUser(RedisCommands<String, String> server, String user, String namespace) {
         setDocumentedUser(server, user, namespace);
-        setUser(server, user, "-pubsub " + inManual("A Cluster needs `(.*?)`"));
+        setUser(server, user, "-pubsub " + inManual("A Cluster needs\\s`(.*?)`"));
     }
 
     private static String inManual(String pattern) {
