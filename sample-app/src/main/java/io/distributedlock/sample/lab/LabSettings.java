@@ -32,12 +32,16 @@ record LabSettings(
             @Nullable Boolean fence) {}
 
     static LabSettings first(List<String> stores) {
-        return new LabSettings(LockKind.EXCLUSIVE, stores.getFirst(), 0, stores, true, true, null);
+        return first(stores, 0);
+    }
+
+    private static LabSettings first(List<String> stores, int epoch) {
+        return new LabSettings(LockKind.EXCLUSIVE, stores.getFirst(), epoch, stores, true, true, null);
     }
 
     /** Returns the first settings, in a new epoch. */
     LabSettings startedOver() {
-        return new LabSettings(LockKind.EXCLUSIVE, stores.getFirst(), epoch + 1, stores, true, true, null);
+        return first(stores, epoch + 1);
     }
 
     LabSettings with(Change change) {
