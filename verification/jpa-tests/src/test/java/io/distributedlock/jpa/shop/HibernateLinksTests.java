@@ -49,7 +49,10 @@ class HibernateLinksTests {
 
     @Test
     void missingClassOrMethodFailsTheStartupAndNamesTheProperty() {
-        for (ClassLoader loader : List.of(new FilteredClassLoader(TRACKER), new WithoutMethod())) {
+        application.run(context -> assertThat(context).hasNotFailed());
+        ClassLoader withoutClass = new FilteredClassLoader(TRACKER);
+        // Neither that success nor an earlier failure may hide the problem.
+        for (ClassLoader loader : List.of(withoutClass, withoutClass, new WithoutMethod())) {
             application
                     .withClassLoader(loader)
                     .run(context -> assertThat(context)
