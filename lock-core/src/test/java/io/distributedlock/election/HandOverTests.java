@@ -265,6 +265,7 @@ class HandOverTests {
     }
 
     @Test
+    @Tag("timing")
     void revokedListenerThatStopsTheApplicationFreesALaterLeadership() {
         old.onRevoked = () -> {
             until(() -> old.election.isLeader(ROLE));

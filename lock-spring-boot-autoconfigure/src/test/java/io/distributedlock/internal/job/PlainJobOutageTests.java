@@ -24,6 +24,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
@@ -111,6 +112,7 @@ class PlainJobOutageTests extends JobFixture {
     }
 
     @Test
+    @Tag("timing")
     @ResourceLock(Resources.GLOBAL)
     @ExtendWith(OutputCaptureExtension.class)
     void eachOutageGetsOneWarning(CapturedOutput output) {
