@@ -9,10 +9,9 @@ start_group() { # PRIORITY LANE...
   cp -a . "$work/$2"
   (
     cd "$work/$2"
-    case $1 in
-      idle) chrt --idle --pid 0 $BASHPID || renice -n 19 -p $BASHPID ;; # only without timeouts: it may stall for minutes
-      low) renice -n 5 -p $BASHPID ;;
-    esac
+    if [ "$1" = idle ]; then # only for lanes without timeouts: it may stall them for minutes
+      chrt --idle --pid 0 $BASHPID || renice -n 19 -p $BASHPID
+    fi
     for lane in "${@:2}"; do
       ("lane_$lane")
       step "The lane '$lane' has passed"

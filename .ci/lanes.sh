@@ -88,7 +88,8 @@ lane_simulations() {
     build test -Pcompiled -am -pl "$1" -Dtest="$2" -Dsimulation.seeds="$3" -Dtests.jvm=-XX:+UseSerialGC
     expect_report "$1" "$2"
   }
-  simulate lock-core SimulationTests 3000
+  if $all; then seeds=3000; else seeds=1000; fi
+  simulate lock-core SimulationTests $seeds
   simulate lock-backends/redis RedisSimulationTests 150
   simulate lock-spring-boot-autoconfigure JobSimulationTests 200
 
@@ -181,15 +182,15 @@ lane_spring-boot() {
 
   small=LinkTests,SmokeApplicationTests
   full=$small,StarterTests,StoreTests,FeatureTests,TwoInstancesTests,JdbcSliceTests,WebMvcSliceTests,TestLocksTests
-  full+=,RedissonSettingsTests,RollingMigrationTests,FromRedissonTests,MovedShopTests,UnusualBeansTests
-  full+=,KafkaRecipeTests,JmsRecipeTests,MqttListenerTests
+  full+=,RollingMigrationTests,FromRedissonTests,MovedShopTests,UnusualBeansTests,MqttListenerTests
   full+=,ForeignPropertyTests,NextRequestTests,TomcatHolderTests,JettyHolderTests,DoubleClickTests,ParallelCallsTests,ReadmeTests
   full+=,UnlockedRequestTests,ZooKeeperTlsTests
   boot3=$full,AloneTests,CoroutineAloneTests,AlwaysLockedTests,CoroutineAlwaysLockedTests,DestroyedJobTests
   boot3+=,ShopOnH2Tests,OtherSetupTests,TenantTests,EnhancedEntityTests,HibernateLinksTests,GeneratedOnH2Tests,PlacesOnH2Tests
-  if $all; then aot=(-Paot); boot3+=,DifferentialTests; else aot=(); fi
+  long=DifferentialTests,RedissonSettingsTests,KafkaRecipeTests,JmsRecipeTests
+  if $all; then aot=(-Paot); boot3+=,$long; else aot=(); fi
   with_boot 3.5.16 $boot3 "${aot[@]}"
-  with_boot 4.2.1 $full,DifferentialTests,SbomTests -Dsmoke.peer=3.5.16 "${aot[@]}"
+  with_boot 4.2.1 $full,$long,SbomTests -Dsmoke.peer=3.5.16 "${aot[@]}"
   if $all; then
     with_boot 3.4.13 UnsupportedVersionTests -pl minimal -Pboot3 -Dspring-boot.aot.skip
     with_boot 4.0.10 $small -pl links,minimal

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The first instance hosts the shared lock store and database, and is killed in the middle of a payment. */
 @Tag("faults")
+@Tag("nightly") // tests the sample; the integration tests inject such faults for the library
 @Timeout(value = 10, unit = TimeUnit.MINUTES) // starts three instances
 class KilledInstanceTests {
 

@@ -25,6 +25,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Injects faults into real instances, and checks that the lock and the fence behave as the page says. */
 @Tag("faults")
+@Tag("nightly") // tests the sample; the integration tests inject such faults for the library
 class LaboratoryFaultTests {
 
     @RegisterExtension

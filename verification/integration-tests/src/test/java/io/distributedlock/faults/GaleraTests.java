@@ -18,6 +18,7 @@ class GaleraTests {
     }
 
     @ParameterizedTest
+    @Tag("nightly") // a stalled node is the harder case
     @ValueSource(strings = {"loadbalance", "sequential"})
     void nodeCrashes(String mode) throws Exception {
         try (Galera galera = new Galera();
