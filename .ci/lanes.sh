@@ -66,6 +66,7 @@ lane_verify() {
 lane_lint() {
   step "Static checks"
   build -T1 -Plint,model,released clean verify -DskipTests
+  $all || return 0
 
   # A later JDK may remove any of them. Tests run in other JVMs, which never have this access.
   step "The README's build, in a copy that has no access to the compiler's internals"
