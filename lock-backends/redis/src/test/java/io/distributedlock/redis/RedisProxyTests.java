@@ -172,6 +172,21 @@ class RedisProxyTests extends AbstractRedisTests {
         assertThat(proxy.takeScripts()).hasSizeGreaterThanOrEqualTo(2 * LOCKS).noneMatch(RedisProxyTests::isCrossSlot);
     }
 
+    /** After some seconds, the backend tries to open a connection for renewals, with a script that has no key. */
+    @Test
+    void aLongHoldIsRenewedBehindAProxyThatRefusesScriptsWithoutKeys() {
+        LockGrant recent = held(backend::acquire, claim("a", LONG, Duration.ZERO));
+        long earlier = recent.validFromNanos() - Duration.ofSeconds(5).toNanos();
+        LockGrant old = new LockGrant(recent.claim(), recent.token(), recent.tokens(), earlier, recent.lease());
+
+        await().until(() -> {
+            backend.renew(List.of(old)).join();
+            return proxy.takeScripts().contains(List.of());
+        });
+
+        assertThat(backend.renew(List.of(old)).join()).singleElement().isInstanceOf(Renewal.Renewed.class);
+    }
+
     @Test
     void aProxyThatDemandsLiteralKeysIsExplained() {
         proxy.reject(
