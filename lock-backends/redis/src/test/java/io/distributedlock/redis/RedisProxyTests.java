@@ -1,5 +1,6 @@
 package io.distributedlock.redis;
 
+import static io.distributedlock.redis.TestClaims.aged;
 import static io.distributedlock.redis.TestClaims.claim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -175,9 +176,7 @@ class RedisProxyTests extends AbstractRedisTests {
     /** After some seconds, the backend tries to open a connection for renewals, with a script that has no key. */
     @Test
     void aLongHoldIsRenewedBehindAProxyThatRefusesScriptsWithoutKeys() {
-        LockGrant recent = held(backend::acquire, claim("a", LONG, Duration.ZERO));
-        long earlier = recent.validFromNanos() - Duration.ofSeconds(5).toNanos();
-        LockGrant old = new LockGrant(recent.claim(), recent.token(), recent.tokens(), earlier, recent.lease());
+        LockGrant old = aged(held(backend::acquire, claim("a", LONG, Duration.ZERO)), Duration.ofSeconds(5));
 
         await().until(() -> {
             backend.renew(List.of(old)).join();

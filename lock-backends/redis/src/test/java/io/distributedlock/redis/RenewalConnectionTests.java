@@ -1,5 +1,6 @@
 package io.distributedlock.redis;
 
+import static io.distributedlock.redis.TestClaims.aged;
 import static io.distributedlock.redis.TestClaims.claim;
 import static java.time.Duration.ZERO;
 import static java.time.Duration.ofMillis;
@@ -52,12 +53,7 @@ class RenewalConnectionTests extends AbstractRedisTests {
                         DaemonThreads.timer("test-timer"),
                         Environment.withClocks(System::nanoTime, System::currentTimeMillis, cpu)));
         recent = held(backend::acquire, claim("a", LONG, ZERO));
-        old = new LockGrant(
-                recent.claim(),
-                recent.token(),
-                recent.tokens(),
-                recent.validFromNanos() - ofSeconds(5).toNanos(),
-                recent.lease());
+        old = aged(recent, ofSeconds(5));
         proxy.delayReplies(ofMillis(50)); // so that callbacks run on the thread that reads the reply
     }
 

@@ -2,10 +2,11 @@ package io.distributedlock.redis;
 
 import io.distributedlock.HolderInfo;
 import io.distributedlock.spi.LockClaim;
+import io.distributedlock.spi.LockGrant;
 import java.time.Duration;
 import java.util.UUID;
 
-/** Claims for tests. */
+/** Claims and grants for tests. */
 public final class TestClaims {
 
     private TestClaims() {}
@@ -14,5 +15,11 @@ public final class TestClaims {
         HolderInfo info = new HolderInfo("shop", "host:1", "main thread");
         return LockClaim.exclusive(name, UUID.randomUUID().toString(), lease, info)
                 .withWaitTime(wait);
+    }
+
+    /** Returns the same grant, as if it had been made that much earlier. */
+    static LockGrant aged(LockGrant grant, Duration age) {
+        return new LockGrant(
+                grant.claim(), grant.token(), grant.tokens(), grant.validFromNanos() - age.toNanos(), grant.lease());
     }
 }
