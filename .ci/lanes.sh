@@ -182,6 +182,13 @@ lane_spring-boot() {
   fi
 
   small=LinkTests,SmokeApplicationTests
+  if $short; then # the other lanes test the features on 4.2
+    with_boot 3.5.16 $small,StoreTests,FeatureTests,AloneTests,AlwaysLockedTests,DestroyedJobTests,HibernateLinksTests,ShopOnH2Tests \
+      -pl links,minimal,full,alone,jpa
+    with_boot 4.2.1 $small,ReadmeTests -pl links,minimal,readme
+    return
+  fi
+
   full=$small,StarterTests,StoreTests,FeatureTests,TwoInstancesTests,JdbcSliceTests,WebMvcSliceTests,TestLocksTests
   full+=,RollingMigrationTests,FromRedissonTests,MovedShopTests,UnusualBeansTests,MqttListenerTests
   full+=,ForeignPropertyTests,NextRequestTests,TomcatHolderTests,JettyHolderTests,DoubleClickTests,ParallelCallsTests,ReadmeTests
