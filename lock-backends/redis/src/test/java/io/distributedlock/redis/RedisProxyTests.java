@@ -173,14 +173,14 @@ class RedisProxyTests extends AbstractRedisTests {
         assertThat(proxy.takeScripts()).hasSizeGreaterThanOrEqualTo(2 * LOCKS).noneMatch(RedisProxyTests::isCrossSlot);
     }
 
-    /** After some seconds, the backend tries to open a connection for renewals, with a script that has no key. */
+    /** After some seconds, the backend opens a connection for renewals. If it is refused, it must be closed. */
     @Test
     void aLongHoldIsRenewedBehindAProxyThatRefusesScriptsWithoutKeys() {
         LockGrant old = aged(held(backend::acquire, claim("a", LONG, Duration.ZERO)), Duration.ofSeconds(5));
 
         await().until(() -> {
             backend.renew(List.of(old)).join();
-            return proxy.takeScripts().contains(List.of());
+            return proxy.hasConnectionWithoutKeyEnded();
         });
 
         assertThat(backend.renew(List.of(old)).join()).singleElement().isInstanceOf(Renewal.Renewed.class);
