@@ -178,11 +178,12 @@ lane_spring-boot() {
     build clean package "${release[@]}"
     diff <(echo "$first") <(jars)
   else
-    build install -Pcompiled,release -Dmaven.javadoc.skip -Dmaven.source.skip "${published[@]}" # with the SBOMs
+    step "Installing the jars and their SBOMs"
+    build install -Pcompiled,release -Dmaven.javadoc.skip -Dmaven.source.skip "${published[@]}"
   fi
 
   small=LinkTests,SmokeApplicationTests
-  if $short; then # the other lanes test the features on 4.2
+  if $short; then # mostly 3.5, because all other lanes use 4.2
     with_boot 3.5.16 $small,StoreTests,FeatureTests,AloneTests,AlwaysLockedTests,DestroyedJobTests,HibernateLinksTests,ShopOnH2Tests \
       -pl links,minimal,full,alone,jpa
     with_boot 4.2.1 $small,ReadmeTests -pl links,minimal,readme

@@ -89,7 +89,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** Applications whose bean definitions are generated at build time, as for a native image. */
 @Tag("faults") // not a fault, but it compiles whole applications
-@Tag("nightly") // the default run of CI processes two applications in verification/smoke
+@Tag("nightly") // for each change, the lane spring-boot processes applications in verification/smoke
 @Isolated("AOT processing captures the proxy classes that any thread generates")
 class AheadOfTimeTests {
 
